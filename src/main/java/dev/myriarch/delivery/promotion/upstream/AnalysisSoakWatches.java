@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Watches soaks with the leader's rounds of the data flow analysis. Thread-safe. */
 public record AnalysisSoakWatches(AnalysisRounds rounds) implements SoakWatches {
@@ -32,8 +33,19 @@ public record AnalysisSoakWatches(AnalysisRounds rounds) implements SoakWatches 
 
     @Override
     public Proof proof(Rollout rollout) {
-        Analysis analysis = rollout.analysis().orElseThrow();
-        Map<String, Boolean> parts = rounds.shown(rollout.id());
+        return proof(
+                rollout.analysis().orElseThrow(),
+                rounds.shown(rollout.id()),
+                () -> rounds.source(rollout).replacesRevision());
+    }
+
+    /**
+     * A part that is only too noisy has had data, so it is named and never holds the promotion.
+     *
+     * @param parts whether agents have shown each part since the rollout completed
+     */
+    static Proof proof(
+            Analysis analysis, Map<String, Boolean> parts, BooleanSupplier replacesRevision) {
         List<Analysis.Doubt> unproven =
                 analysis.doubts().stream()
                         .filter(each ->
@@ -41,17 +53,20 @@ public record AnalysisSoakWatches(AnalysisRounds rounds) implements SoakWatches 
                                         .filter(part -> !parts.getOrDefault(part, false))
                                         .isPresent())
                         .toList();
+        List<Analysis.Doubt> withoutData =
+                unproven.stream().filter(each -> !each.isNoise()).toList();
         boolean isIdle =
-                !unproven.isEmpty()
-                        && !analysis.doubts().stream().allMatch(Analysis.Doubt::isDeclaredIdle)
+                !withoutData.isEmpty()
+                        && !analysis.doubts().stream()
+                                .allMatch(each -> each.isDeclaredIdle() || each.isNoise())
                         && parts.isEmpty()
                         && !Analyzer.hasProvenPart(analysis);
         return new Proof(
                 isIdle,
                 unproven.stream().map(Analysis.Doubt::text).toList(),
                 isIdle
-                        && unproven.stream().allMatch(Analysis.Doubt::lacksBaseline)
-                        && rounds.source(rollout).replacesRevision());
+                        && withoutData.stream().allMatch(Analysis.Doubt::lacksBaseline)
+                        && replacesRevision.getAsBoolean());
     }
 
     @Override

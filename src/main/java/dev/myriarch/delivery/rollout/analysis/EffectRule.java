@@ -370,9 +370,7 @@ final class EffectRule {
         boolean awaitsSum = false;
         for (ExpectedStep each : steps.stream().filter(this::holdsForEveryHost).toList()) {
             Symptom own = deviations.get(each);
-            if (own == null
-                    && checked.contains(each)
-                    && seen.covers(round.millis(Judge.EVIDENCE))) {
+            if (own == null && checked.contains(each) && HiddenSteps.judgesChange(each, seen)) {
                 each.hiddenStep().ifPresent(share -> hidden.put(each.name(), share));
             }
             if (own != null

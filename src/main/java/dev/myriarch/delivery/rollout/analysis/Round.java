@@ -195,6 +195,7 @@ final class Round {
         if (targets.stream().anyMatch(AnalyzedTarget::runsChange)) {
             unproven.addAll(UnusedDeclarations.of(expectations, changes));
         }
+        unproven.addAll(HiddenSteps.unproven(input, tally.tooNoisy(), findings));
         List<CheckFinding> all =
                 withUnproven(
                         new FailureCharts(input, source, changes, control)
@@ -222,7 +223,7 @@ final class Round {
                         all,
                         proven,
                         trialHosts.doubts(unproven),
-                        notChecked(all)),
+                        notChecked(all, unproven)),
                 waves(all),
                 results,
                 Map.of(),
@@ -233,13 +234,15 @@ final class Round {
         return reports.read(cache.stillOnline(peers), source, input.logsSince());
     }
 
-    private List<String> notChecked(List<CheckFinding> findings) {
+    private List<String> notChecked(
+            List<CheckFinding> findings, List<TrialHosts.Unproven> unproven) {
         List<String> notes = new ArrayList<>(changes.notChecked());
         if (expectations.values().stream().anyMatch(Expectations::declaresRangeOfFalls)) {
             notes.add(
                     "which items are dropped: a host can lose a whole service and stay within the declared range");
         }
-        notes.addAll(tally.noisy().notes(input.previous().notChecked(), findings));
+        notes.addAll(tally.shares().notes());
+        notes.addAll(tally.hidden().notes(input.previous().notChecked(), findings, unproven));
         return notes;
     }
 
@@ -495,7 +498,7 @@ final class Round {
                             .filter(known -> known.subject().equals(subject))
                             .findFirst();
             if (earlier.map(CheckFinding::isOpen).orElse(each.isFinal())
-                    && !each.isDeclaredIdle()) {
+                    && each.cause() != Analysis.Doubt.Cause.DECLARED_IDLE) {
                 all.add(
                         earlier.orElseGet(() ->
                                 CheckFinding.of(

@@ -54,7 +54,12 @@ final class Tally {
      */
     private final Set<Key> belowRange = new HashSet<>();
 
+    /** The agents on which a series is too noisy to judge. */
+    private final Map<NoisyKey, Integer> tooNoisy = new HashMap<>();
+
     private final NoisySteps noisy = new NoisySteps();
+    private final HiddenSteps hidden = new HiddenSteps();
+    private final HostShares shares = new HostShares();
     private int judged;
     private int young;
     private int suspected;
@@ -68,6 +73,8 @@ final class Tally {
 
     private record Key(Cohort cohort, Subject subject) {}
 
+    private record NoisyKey(Cohort cohort, ComponentSignal series) {}
+
     /** How many agents could show a symptom: at all, and of each component. */
     private static final class Members {
         private int agents;
@@ -79,6 +86,13 @@ final class Tally {
         boolean isPending = judgement.result() == CheckResult.PENDING;
         if (judgement.result() != CheckResult.FAILED) {
             noisy.add(cohort.change(), seen, judgement.effects());
+            if (!isPending && !judgement.isYoung() && !round.isWatch()) {
+                judgement
+                        .effects()
+                        .hidden()
+                        .forEach((series, share) -> addHidden(cohort, series, share));
+                shares.add(cohort.change(), seen, round.millis(1));
+            }
         }
         for (ChangeScope.Part part : seen.scope().parts()) {
             if (seen.scope().isAdded(part.receivers())) {
@@ -128,6 +142,15 @@ final class Tally {
                     .doubts()
                     .forEach((part, doubt) ->
                             reasons.putIfAbsent(TrialHosts.key(cohort.change(), part), doubt));
+        }
+    }
+
+    private void addHidden(Cohort cohort, ComponentSignal series, double share) {
+        hidden.add(series, share);
+        NoisyKey key = new NoisyKey(cohort, series);
+        if (HiddenSteps.isTooNoisy(share)
+                && (tooNoisy.size() < MAX_SUBJECTS || tooNoisy.containsKey(key))) {
+            tooNoisy.merge(key, 1, Integer::sum);
         }
     }
 
@@ -194,7 +217,10 @@ final class Tally {
         });
         other.certain.forEach((key, finding) -> certain.merge(key, finding, Tally::merged));
         belowRange.addAll(other.belowRange);
+        other.tooNoisy.forEach((key, agents) -> tooNoisy.merge(key, agents, Integer::sum));
         noisy.addAll(other.noisy);
+        hidden.addAll(other.hidden);
+        shares.addAll(other.shares);
         other.possiblyIdle.forEach(
                 (part, isDeclared) -> possiblyIdle.merge(part, isDeclared, Boolean::logicalAnd));
         reporting.addAll(other.reporting);
@@ -235,8 +261,23 @@ final class Tally {
                 });
     }
 
+    /** The series that are too noisy to judge on as many agents as a finding needs. */
+    List<ComponentSignal> tooNoisy() {
+        return tooNoisy.entrySet().stream()
+                .filter(each -> {
+                    Subject subject = Subject.of(FindingCode.UNPROVEN, each.getKey().series());
+                    return isCommon(
+                            each.getValue(), comparable(new Key(each.getKey().cohort(), subject)));
+                })
+                .map(each -> each.getKey().series())
+                .toList();
+    }
+
     private static boolean isCommon(CheckFinding finding, int comparable) {
-        int agents = finding.extent().agents();
+        return isCommon(finding.extent().agents(), comparable);
+    }
+
+    private static boolean isCommon(int agents, int comparable) {
         return agents >= (agents >= MANY ? MANY_SHARE : ControlGroup.COMMON) * comparable;
     }
 
@@ -308,6 +349,14 @@ final class Tally {
 
     NoisySteps noisy() {
         return noisy;
+    }
+
+    HiddenSteps hidden() {
+        return hidden;
+    }
+
+    HostShares shares() {
+        return shares;
     }
 
     int judged() {

@@ -8,6 +8,7 @@ import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
 import dev.myriarch.delivery.rollout.analysis.source.AnalysisSource;
 import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.Analysis.Doubt.Cause;
 import dev.myriarch.delivery.rollout.check.StartPermit;
 import dev.myriarch.delivery.rollout.flow.FlowFinding.Outcome;
 import dev.myriarch.fleet.dataflow.AgentFlow;
@@ -310,14 +311,9 @@ record TrialHosts(
      * @param isFinal no waiting target of any wave is going to show it; known only if the policy
      *     asks
      */
-    record Unproven(
-            String part,
-            String text,
-            boolean isFinal,
-            boolean isDeclaredIdle,
-            boolean lacksBaseline) {
+    record Unproven(String part, String text, boolean isFinal, Cause cause) {
         Unproven(String part, String text, boolean isFinal) {
-            this(part, text, isFinal, false, false);
+            this(part, text, isFinal, Cause.OTHER);
         }
 
         static Unproven declaredIdle(String part) {
@@ -325,12 +321,11 @@ record TrialHosts(
                     part,
                     part + ": no traffic yet; its source is declared as possibly idle",
                     false,
-                    true,
-                    false);
+                    Cause.DECLARED_IDLE);
         }
 
         Analysis.Doubt doubt() {
-            return new Analysis.Doubt(Optional.of(part), text, isDeclaredIdle, lacksBaseline);
+            return new Analysis.Doubt(Optional.of(part), text, cause);
         }
     }
 
@@ -368,12 +363,12 @@ record TrialHosts(
                                                 isUnheard
                                                         ? "no changed agent reports"
                                                         : noTraffic(change, targets));
-                        boolean lacksBaseline =
-                                doubt.filter(Judgement.Doubt::lacksBaseline).isPresent();
+                        Cause cause =
+                                doubt.filter(Judgement.Doubt::lacksBaseline).isPresent()
+                                        ? Cause.NO_BASELINE
+                                        : Cause.OTHER;
                         all.putIfAbsent(
-                                part,
-                                new Unproven(
-                                        part, part + ": " + reason, isFinal, false, lacksBaseline));
+                                part, new Unproven(part, part + ": " + reason, isFinal, cause));
                     }
                 });
         idle.keySet().removeAll(all.keySet());

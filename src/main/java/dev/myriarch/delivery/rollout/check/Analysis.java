@@ -67,19 +67,38 @@ public record Analysis(
     /**
      * @param part of the change that no agent has shown to work, and the detail of its finding;
      *     empty for a regression that was closed before it had gone away
-     * @param isDeclaredIdle such a part neither pauses a rollout nor holds a promotion
-     * @param lacksBaseline there is nothing from before the change to compare with
      */
-    public record Doubt(
-            Optional<String> part, String text, boolean isDeclaredIdle, boolean lacksBaseline) {
+    public record Doubt(Optional<String> part, String text, Cause cause) {
+        public enum Cause {
+            /** Its source may be idle. That neither pauses a rollout nor holds a promotion. */
+            DECLARED_IDLE,
+            /** There is nothing from before the change to compare with. */
+            NO_BASELINE,
+            /** Data went through, but its volume varies too much. That holds no promotion. */
+            NOISE,
+            OTHER
+        }
+
         public Doubt(Optional<String> part, String text) {
-            this(part, text, false, false);
+            this(part, text, Cause.OTHER);
+        }
+
+        public boolean isDeclaredIdle() {
+            return cause == Cause.DECLARED_IDLE;
+        }
+
+        public boolean lacksBaseline() {
+            return cause == Cause.NO_BASELINE;
+        }
+
+        public boolean isNoise() {
+            return cause == Cause.NOISE;
         }
 
         /** Whether it is about a whole pipeline without traffic, and not about one source. */
         boolean isIdlePipeline() {
             return part.filter(each -> each.startsWith("pipeline ")).isPresent()
-                    && (isDeclaredIdle || text.endsWith(": " + NO_TRAFFIC));
+                    && (isDeclaredIdle() || text.endsWith(": " + NO_TRAFFIC));
         }
     }
 

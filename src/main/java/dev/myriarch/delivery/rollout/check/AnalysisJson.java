@@ -76,13 +76,7 @@ public final class AnalysisJson {
                 stored.objects("doubts").stream()
                         .map(each ->
                                 new Analysis.Doubt(
-                                        each.optionalText("part"),
-                                        each.text("text"),
-                                        each.optionalFlag("declaredIdle").orElse(false),
-                                        each.optionalFlag("noBaseline")
-                                                .orElseGet(() ->
-                                                        LegacyTexts.lacksBaseline(
-                                                                each.text("text")))))
+                                        each.optionalText("part"), each.text("text"), cause(each)))
                         .toList(),
                 stored.value("notChecked").map(Value::textsOrEmpty).orElse(List.of()));
     }
@@ -95,12 +89,28 @@ public final class AnalysisJson {
         return finding(JsonObject.readStored(json, "a finding"));
     }
 
+    private static Analysis.Doubt.Cause cause(JsonObject doubt) {
+        if (doubt.optionalFlag("declaredIdle").orElse(false)) {
+            return Analysis.Doubt.Cause.DECLARED_IDLE;
+        }
+        if (doubt.optionalFlag("noise").orElse(false)) {
+            return Analysis.Doubt.Cause.NOISE;
+        }
+        return doubt.optionalFlag("noBaseline")
+                        .orElseGet(() -> LegacyTexts.lacksBaseline(doubt.text("text")))
+                ? Analysis.Doubt.Cause.NO_BASELINE
+                : Analysis.Doubt.Cause.OTHER;
+    }
+
     private static Value write(Analysis.Doubt doubt) {
         Map<String, Value> entries = new HashMap<>();
         doubt.part().ifPresent(each -> entries.put("part", Value.of(each)));
         entries.put("text", Value.of(doubt.text()));
         if (doubt.lacksBaseline()) {
             entries.put("noBaseline", Value.of(true));
+        }
+        if (doubt.isNoise()) {
+            entries.put("noise", Value.of(true));
         }
         if (doubt.isDeclaredIdle()) {
             entries.put("declaredIdle", Value.of(true));

@@ -5,7 +5,10 @@ import static dev.myriarch.delivery.rollout.analysis.EffectLab.STRICT;
 import static dev.myriarch.delivery.rollout.analysis.EffectLab.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.fleet.dataflow.FlowFigures;
+import dev.myriarch.fleet.gitops.model.DataFlowRules;
+import java.util.HashMap;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
@@ -49,7 +52,7 @@ final class NoisyStepsTest {
                     CHANGED_RECEIVER,
                     report -> report == 2 || report == 3 ? flow(400, 0) : usual.apply(report));
         }
-        assertThat(lab.run(8, 1)).isEqualTo("passed");
+        assertThat(lab.run(8, 1)).isEqualTo("unproven");
     }
 
     @Test
@@ -65,12 +68,100 @@ final class NoisyStepsTest {
 
     @Test
     void theVerdictKeepsSayingWhichStepsItCouldNotSee() {
-        EffectLab lab = changed(1, 3, 1);
+        EffectLab lab = strict();
+        lab.skip(28);
+        lab.start(CHANGED_RECEIVER, report -> flow(Math.floorMod(report, 8) < 4 ? 115 : 85, 0));
         assertThat(lab.run(35, 1)).isEqualTo("passed");
         assertThat(lab.analysis().notChecked())
                 .anyMatch(each ->
                         each.startsWith(
-                                "the logs of the receiver file_log/app: too noisy to see a step"));
+                                "the logs of the receiver file_log/app: too noisy to see a step below"));
+    }
+
+    /** Each report has one of two levels, which change every four reports. */
+    private static FlowFigures erratic(int report) {
+        return flow(Math.floorMod(report, 8) < 4 ? 170 : 60, 0);
+    }
+
+    private static EffectLab withErraticHosts(DataFlowRules rules, int erratic, int steady) {
+        var lab = new EffectLab();
+        lab.fleet.rules = rules;
+        assertThat(lab.canary(CHANGED_RECEIVER, flow(100, 0), flow(100, 0))).isEqualTo("passed");
+        lab.skip(28);
+        for (int host = 0; host < erratic + steady; host++) {
+            lab.start(
+                    CHANGED_RECEIVER, host < erratic ? NoisyStepsTest::erratic : _ -> flow(100, 0));
+        }
+        return lab;
+    }
+
+    @Test
+    void aSeriesThatIsTooNoisyOnALaterHostStaysUnprovenAndPausesNothing() {
+        EffectLab lab = withErraticHosts(STRICT, 1, 1);
+
+        assertThat(lab.run(8, 1)).isEqualTo("unproven");
+        assertThat(lab.run(40, 1)).isEqualTo("unproven");
+
+        assertThat(lab.analysis().unproven())
+                .containsExactly(
+                        "the logs of the receiver file_log/app: the volume varies too much to detect a rise or fall within the policy's limits");
+        assertThat(lab.analysis().notChecked()).noneMatch(each -> each.contains("noisy"));
+        assertThat(lab.analysis().release().throughWave()).isEqualTo(1);
+        assertThat(Analyzer.hasProvenPart(lab.analysis())).isTrue();
+    }
+
+    /** The exporter sends all of the application's items, in uneven batches. */
+    @Test
+    void aNoisyExporterCountsOnlyBehindAProcessorWithoutCountsOfItsOwn() {
+        IntUnaryOperator sent = report -> Math.floorMod(report, 8) < 4 ? 145 : 55;
+        for (boolean hasCounts : new boolean[] {false, true}) {
+            EffectLab lab = strict();
+            lab.skip(28);
+            lab.start(
+                    EffectLab.NEW_FILTER,
+                    report -> {
+                        var all = new HashMap<>(flow(100, 0, sent.applyAsInt(report)).components());
+                        if (hasCounts && report >= 0) {
+                            EffectLab.filtered(100, 0).components().forEach(all::putIfAbsent);
+                        }
+                        return new FlowFigures(all, 100 << 20, 0);
+                    });
+
+            assertThat(lab.run(8, 1)).isEqualTo(hasCounts ? "passed" : "unproven");
+            assertThat(lab.analysis().doubts()).allMatch(Analysis.Doubt::isNoise);
+        }
+    }
+
+    @Test
+    void oneNoisyHostOfALargeWaveIsOnlyANote() {
+        EffectLab lab = withErraticHosts(STRICT, 1, 7);
+
+        assertThat(lab.run(8, 1)).isEqualTo("passed");
+        assertThat(lab.analysis().notChecked())
+                .anyMatch(each -> each.endsWith("the others were judged"));
+    }
+
+    @Test
+    void noiseIsNoDoubtUnderAPolicyThatAllowsEveryStepWithinItsLimits() {
+        assertThat(withErraticHosts(DataFlowRules.DEFAULT, 1, 1).run(8, 1)).isEqualTo("passed");
+    }
+
+    @Test
+    void noisePausesAPolicyThatAsksAboutEveryUnprovenPartUntilItIsAccepted() {
+        EffectLab lab =
+                withErraticHosts(
+                        new DataFlowRules(true, 1, 1, 50, true, true, 3, true, true, true), 1, 1);
+
+        assertThat(lab.run(8, 1)).startsWith("unproven:");
+        assertThat(lab.run(40, 1)).startsWith("unproven:");
+        assertThat(lab.analysis().pausing()).hasSize(1);
+
+        lab.fleet.acceptFindings();
+        lab.run(3, 1);
+
+        assertThat(lab.analysis().pausing()).isEmpty();
+        assertThat(lab.analysis().hasUnprovenWithoutFinding()).isFalse();
+        assertThat(lab.analysis().unproven()).hasSize(1);
     }
 
     @Test
@@ -78,6 +169,16 @@ final class NoisyStepsTest {
         EffectLab lab = strict();
         assertThat(lab.canary(CHANGED_RECEIVER, flow(100, 0), flow(100, 0))).isEqualTo("passed");
         assertThat(lab.analysis().notChecked()).noneMatch(each -> each.contains("noisy"));
+    }
+
+    @Test
+    void aLullBeforeTheChangeHidesNoSmallStep() {
+        assertThat(
+                        strict().canary(
+                                        CHANGED_RECEIVER,
+                                        report -> flow(report < -7 ? 0 : report < 0 ? 100 : 75, 0),
+                                        _ -> flow(100, 0)))
+                .isEqualTo(FELL);
     }
 
     @Test
@@ -103,7 +204,8 @@ final class NoisyStepsTest {
                                 report -> flow(report < 0 || report > 7 ? 100 : 0, 10),
                                 _ -> flow(100, 10)))
                 .startsWith("vanished:");
-        assertThat(lab.run(15, 0)).isEqualTo("passed");
+        assertThat(lab.run(15, 0)).isEqualTo("unproven");
+        assertThat(lab.analysis().doubts()).allMatch(Analysis.Doubt::isNoise);
     }
 
     /** Three hosts have a tenfold burst in every eighth report, and the first is far larger. */
@@ -128,7 +230,7 @@ final class NoisyStepsTest {
     @Test
     void theSumShowsAStepBetweenRareBursts() {
         assertThat(withRareBursts(_ -> 140)).startsWith("volume_rose:");
-        assertThat(withRareBursts(_ -> 100)).isEqualTo("passed");
+        assertThat(withRareBursts(_ -> 100)).isEqualTo("unproven");
         assertThat(withRareBursts(report -> report < 5 ? 500 : 100)).doesNotContain("volume_");
     }
 }

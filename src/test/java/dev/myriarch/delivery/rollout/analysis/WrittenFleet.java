@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.analysis.source.AnalysisSource;
 import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.analysis.source.FlowBaseline;
 import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.RoundResult;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.delivery.rollout.flow.FlowFinding;
@@ -157,6 +158,15 @@ final class WrittenFleet implements AnalysisSource {
         waves = result.waves();
         analysis = result.analysis();
         return analysis;
+    }
+
+    void acceptFindings() {
+        var acceptance = new CheckFinding.Acceptance("operator", start(reports));
+        analysis =
+                analysis.accepting(
+                        analysis.pausing().stream()
+                                .map(each -> each.accepted(acceptance))
+                                .toList());
     }
 
     /** As the latest round has summed it up. */

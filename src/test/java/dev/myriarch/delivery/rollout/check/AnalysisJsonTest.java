@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -59,9 +58,10 @@ class AnalysisJsonTest {
         assertThat(AnalysisJson.readFinding(json).trait()).isEqualTo(trait);
     }
 
-    @Test
-    void keepsThatADoubtLacksABaselineWhateverItsText() {
-        var doubt = new Analysis.Doubt(Optional.of("logs"), "reworded", false, true);
+    @ParameterizedTest
+    @EnumSource
+    void keepsTheCauseOfADoubtWhateverItsText(Analysis.Doubt.Cause cause) {
+        var doubt = new Analysis.Doubt(Optional.of("logs"), "reworded", cause);
 
         assertThat(stored(doubt)).isEqualTo(doubt);
     }

@@ -1,0 +1,64 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import static dev.myriarch.delivery.rollout.analysis.EffectLab.FILTER;
+import static dev.myriarch.delivery.rollout.analysis.EffectLab.NEW_FILTER;
+import static dev.myriarch.delivery.rollout.analysis.EffectLab.STRICT;
+import static dev.myriarch.delivery.rollout.analysis.EffectLab.filtered;
+import static dev.myriarch.delivery.rollout.analysis.EffectLab.flow;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A new filter that keeps another share on each host, always inside its declared range. */
+final class HostSharesTest {
+    private static List<String> notesForPercents(int... kept) {
+        var lab = new EffectLab();
+        lab.fleet.rules = STRICT;
+        lab.declare(FILTER, new Bounds(0.01, 1));
+        for (int percent : kept) {
+            lab.start(NEW_FILTER, report -> report < 0 ? flow(100, 10) : filtered(percent, 10));
+        }
+        assertThat(lab.run(40, 1)).isEqualTo("passed");
+        return lab.analysis().notChecked().stream()
+                .filter(each -> each.startsWith("why hosts differ"))
+                .toList();
+    }
+
+    @Test
+    void namesTheHostThatKeepsHalfOfWhatTheOthersKeep() {
+        assertThat(notesForPercents(80, 40, 78))
+                .containsExactly(
+                        "why hosts differ at filter: its factor for logs is 0.78 on the median host, but 0.4 on host-2");
+    }
+
+    @Test
+    void namesTheLowerOfTwoHosts() {
+        assertThat(notesForPercents(40, 80)).singleElement().asString().endsWith("0.4 on host-1");
+    }
+
+    @Test
+    void namesAHostOnWhichTheFilterDoesNothing() {
+        assertThat(notesForPercents(50, 50, 100))
+                .singleElement()
+                .asString()
+                .endsWith("1 on host-3");
+    }
+
+    @Test
+    void namesNoHostWhenSharesAreAlikeOrAllSmall() {
+        assertThat(notesForPercents(80, 60, 95)).isEmpty();
+        assertThat(notesForPercents(10, 4, 10)).isEmpty();
+        assertThat(notesForPercents(40)).isEmpty();
+    }
+
+    @Test
+    void namesTheThreeLowestAndCountsTheRest() {
+        assertThat(notesForPercents(90, 45, 20, 90, 30, 90, 40, 90, 20, 90, 90))
+                .singleElement()
+                .asString()
+                .endsWith(
+                        "0.2 on host-3, 0.3 on host-5, 0.4 on host-7, and far from the median on 2 more");
+    }
+}
