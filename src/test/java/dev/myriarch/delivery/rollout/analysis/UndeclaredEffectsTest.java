@@ -8,6 +8,7 @@ import static dev.myriarch.delivery.rollout.analysis.EffectLab.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.Configs;
+import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.fleet.dataflow.FlowFigures;
@@ -99,7 +100,8 @@ final class UndeclaredEffectsTest {
                                                         : 120,
                                                 0),
                                 _ -> flow(100, 0)))
-                .isEqualTo("passed");
+                .isEqualTo("unproven");
+        assertThat(lab.analysis().doubts()).singleElement().matches(Analysis.Doubt::isNoise);
     }
 
     @Test
