@@ -78,6 +78,8 @@ final class HiddenSteps {
     }
 
     /**
+     * An earlier doubt outlasts a finding about its series, which can end without new evidence.
+     *
      * @param tooNoisy the series that are too noisy on enough agents in this round
      */
     static List<TrialHosts.Unproven> unproven(
@@ -87,9 +89,11 @@ final class HiddenSteps {
                         round.previous().doubts().stream()
                                 .filter(Analysis.Doubt::isNoise)
                                 .flatMap(each -> each.part().stream()),
-                        tooNoisy.stream().map(HiddenSteps::name).sorted())
+                        tooNoisy.stream()
+                                .map(HiddenSteps::name)
+                                .filter(each -> !withFinding.contains(each))
+                                .sorted())
                 .distinct()
-                .filter(each -> !withFinding.contains(each))
                 .limit(MAX_NOTES)
                 .map(each ->
                         new TrialHosts.Unproven(

@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.CheckResult;
 import dev.myriarch.fleet.dataflow.FlowFigures;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** One host in each wave, whose changed receiver is too noisy to judge on a single host. */
@@ -45,6 +47,38 @@ final class JointJudgementTest {
         var steady = new Waves();
         assertThat(steady.next(_ -> flow(100, 0)).pausing()).isEmpty();
         assertThat(steady.reports).isEqualTo(Waves.BASELINE + 3);
+    }
+
+    @Test
+    void aRiseThatBurstsHideOnThreeHostsNeverPassesWithoutANoteThatCoversIt() {
+        int unproven = 0;
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var waves = new Waves();
+            Analysis analysis = waves.next(bursty(3L * seed, 1.5));
+            for (int host = 1; host < 3 && analysis.pausing().isEmpty(); host++) {
+                analysis = waves.next(bursty(3L * seed + host, 1.5));
+            }
+
+            if (analysis.result() == CheckResult.PASSED) {
+                assertThat(analysis.notCheckedNotes())
+                        .as("seed %d", seed)
+                        .anyMatch(each ->
+                                each.matches(".* file_log/app: .* less than ([5-9].|100) %.*"));
+            }
+            unproven += analysis.result() == CheckResult.INCONCLUSIVE ? 1 : 0;
+        }
+        assertThat(unproven).as("rises that the noise hides").isPositive();
+    }
+
+    /** Reports vary by about 30 %, in bursts. */
+    private static IntFunction<FlowFigures> bursty(long seed, double factor) {
+        var random = new SplittableRandom(seed);
+        double[] items =
+                LongStream.generate(() -> random.ints(10, 0, 12).filter(each -> each == 0).count())
+                        .limit(200)
+                        .mapToDouble(bursts -> 50 + 25.0 * bursts)
+                        .toArray();
+        return report -> flow((int) (items[100 + report] * (report < 0 ? 1 : factor)), 0);
     }
 
     private static boolean hasFindingOfSum(Analysis analysis) {

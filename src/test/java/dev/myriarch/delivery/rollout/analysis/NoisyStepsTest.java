@@ -63,7 +63,8 @@ final class NoisyStepsTest {
                 .noneMatch(each -> each.contains("file_log/app: too noisy"));
         assertThat(lab.run(30, 1)).contains(FELL);
         lab.followAdvice();
-        assertThat(lab.run(2, 1)).isEqualTo("passed");
+        assertThat(lab.run(2, 1)).isEqualTo("unproven");
+        assertThat(lab.analysis().doubts()).singleElement().matches(Analysis.Doubt::isNoise);
     }
 
     @Test
@@ -108,6 +109,16 @@ final class NoisyStepsTest {
         assertThat(lab.analysis().notChecked()).noneMatch(each -> each.contains("noisy"));
         assertThat(lab.analysis().release().throughWave()).isEqualTo(1);
         assertThat(Analyzer.hasProvenPart(lab.analysis())).isTrue();
+    }
+
+    @Test
+    void aFindingThatComesAndGoesOnAnotherHostProvesNoNoisySeries() {
+        EffectLab lab = withErraticHosts(STRICT, 1, 0);
+        lab.start(CHANGED_RECEIVER, report -> flow(report >= 12 && report < 18 ? 0 : 100, 0));
+
+        assertThat(lab.run(8, 1)).isEqualTo("unproven");
+        assertThat(lab.run(10, 1)).startsWith("vanished:");
+        assertThat(lab.run(20, 1)).isEqualTo("unproven");
     }
 
     /** The exporter sends all of the application's items, in uneven batches. */
