@@ -18,6 +18,7 @@ import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -209,6 +210,7 @@ record LevelRules(RoundInput round, ControlGroup control) {
         SeriesKey metric = SeriesKey.items(endpoint.keys());
         Comparison comparison = comparison(MIN_ITEMS_RISE);
         return controlled(seen, metric, comparison)
+                .filter(each -> !isTakenOver(seen, endpoint, comparison, each.deviation()))
                 .map(each -> mayBeDrift(seen, endpoint, comparison, each) ? each.unclear() : each)
                 .map(each ->
                         endpoint.isShared()
@@ -225,6 +227,16 @@ record LevelRules(RoundInput round, ControlGroup control) {
                 && own.isFall()
                 && !comparison.fallsFromLowest(
                         graded.baseline(), seen.after().series(metric).over(own.after()));
+    }
+
+    private boolean isTakenOver(
+            Observation seen, Endpoint endpoint, Comparison comparison, Deviation own) {
+        Set<ComponentSignal> together = new HashSet<>(endpoint.keys());
+        return own.isFall()
+                && together.addAll(endpoint.related())
+                && controlled(seen, SeriesKey.items(together), comparison)
+                        .filter(each -> each.deviation().isFall())
+                        .isEmpty();
     }
 
     /**

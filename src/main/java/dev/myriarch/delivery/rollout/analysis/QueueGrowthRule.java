@@ -36,6 +36,9 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
     /** A queue whose capacity changes by this factor counts something else, such as bytes. */
     private static final double OTHER_UNIT = 100;
 
+    /** With this much more input than before, a growing queue may be a burst. */
+    private static final double BURST = 1.5;
+
     Optional<Symptom> of(Observation seen, ComponentSignal key) {
         if (key.component().kind() != FlowComponentKind.EXPORTER
                 || !round.rules().failOnStalledQueue()) {
@@ -108,7 +111,10 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
         if (shared == ControlGroup.Shared.NO && growingIn.apply(2) != ControlGroup.Shared.NO) {
             return Optional.of(fault.graded(Grade.SUSPECTED, ""));
         }
-        return Optional.of(ControlGroup.graded(fault, shared));
+        return Optional.of(
+                shared == ControlGroup.Shared.NO && hasMoreInput(seen, key, period)
+                        ? fault.graded(Grade.PAUSE, "its input has risen")
+                        : ControlGroup.graded(fault, shared));
     }
 
     /**
@@ -208,6 +214,17 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
 
     private double highest(Series queue) {
         return queue.last(round.millis(Comparison.WINDOW)).range(1).high();
+    }
+
+    private boolean hasMoreInput(Observation seen, ComponentSignal key, Series.Period period) {
+        SeriesKey input =
+                SeriesKey.items(
+                        seen.scope()
+                                .endpoint(key)
+                                .map(ChangeScope.Endpoint::related)
+                                .orElse(Set.of()));
+        double before = seen.before().series(input).last(round.millis(Comparison.WINDOW)).mean();
+        return before > 0 && seen.after().series(input).over(period).mean() > before * BURST;
     }
 
     /**

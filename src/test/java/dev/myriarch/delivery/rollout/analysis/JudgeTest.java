@@ -355,6 +355,48 @@ final class JudgeTest {
     }
 
     @Test
+    void aQueueThatGrowsDuringABurstOnOneHostPausesAndFailsNoAgent() {
+        unchanged = List.of(peer(8, _ -> queuedBytes(100, 0)));
+        IntFunction<FlowFigures> burst =
+                report ->
+                        report < 0
+                                ? queuedBytes(100, 0)
+                                : figures(
+                                        Map.of(
+                                                FILES,
+                                                new ComponentFigures(200, 0, 0, 0, 0, 0),
+                                                BACKEND,
+                                                new ComponentFigures(
+                                                        0, 0, 150, 0, 1e6 * report, 256 << 20)),
+                                        0);
+
+        assertThat(certain(judge(8, burst)))
+                .containsExactly("PAUSE queue_growing:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void itemsThatMoveToANewReceiverAreNoFall() {
+        next =
+                PLAIN.replace(
+                                "file_log: {}",
+                                "file_log: {exclude: [b]}, file_log/b: {include: [b]}")
+                        .replace("[file_log]", "[file_log, file_log/b]");
+        IntFunction<IntFunction<FlowFigures>> split =
+                moved ->
+                        report ->
+                                report < 0
+                                        ? steady(100)
+                                        : WrittenFleet.flow(
+                                                Map.of("file_log", 20, "file_log/b", moved),
+                                                20 + moved,
+                                                0);
+
+        assertThat(certain(judge(6, split.apply(80)))).isEmpty();
+        assertThat(certain(judge(6, split.apply(10))))
+                .contains("PAUSE volume_fell:receiver:file_log:logs");
+    }
+
+    @Test
     void anOutageThatTheLastHostHadBeforeItsChangeStaysExcused() {
         status = TargetStatus.SUCCEEDED;
         IntFunction<FlowFigures> outage =
