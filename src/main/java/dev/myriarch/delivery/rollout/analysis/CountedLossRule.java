@@ -29,6 +29,9 @@ record CountedLossRule(RoundInput round, ControlGroup control) {
      */
     private static final int START_REPORTS = 2;
 
+    /** A loss in more of the recent reports is no burst, unless the baseline had half as many. */
+    private static final int BURST_REPORTS = Comparison.WINDOW / 2;
+
     /** An earlier loss, or that of a peer, explains twice as much, but at most this much more. */
     private static final double MAX_EXPLAINED_INCREASE = 0.25;
 
@@ -48,7 +51,10 @@ record CountedLossRule(RoundInput round, ControlGroup control) {
         }
         Counts before = new Counts(change.counter(), seen.before().samples());
         Symptom fault = describe(change, before, recent, losing.getFirst().from());
-        if (recent.share() <= Math.max(explainedBy(before.share()), before.recurringShare())) {
+        boolean isBurstAsBefore =
+                recent.share() <= before.recurringShare()
+                        && losing.size() <= Math.max(BURST_REPORTS, 2 * before.above(limit).size());
+        if (isBurstAsBefore || recent.share() <= explainedBy(before.share())) {
             return Optional.of(fault.graded(Grade.BEFORE, "it did so before the change"));
         }
         if (losing.size() == 1 && all.isAmongFirst(losing.getFirst())) {

@@ -5,6 +5,7 @@ import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope;
 import dev.myriarch.delivery.rollout.analysis.scope.ChangeScopes;
+import dev.myriarch.delivery.rollout.analysis.scope.CountedChange;
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
 import dev.myriarch.delivery.rollout.analysis.source.AnalysisSource;
 import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
@@ -105,7 +106,17 @@ public record Recheck(
         if (!seen.covers(round.millis(Judge.EVIDENCE)) || !hasOutlastedFault(seen, then.get())) {
             return Result.TOO_EARLY;
         }
-        return delivers(seen) ? Result.RECOVERED : Result.NO_DATA;
+        return delivers(seen) && hasCounts(seen) ? Result.RECOVERED : Result.NO_DATA;
+    }
+
+    /** A counted loss names no signal, and the exports of another one say nothing about it. */
+    private boolean hasCounts(Observation seen) {
+        Optional<String> type = finding.subject().component().map(Topology::presentType);
+        return finding.subject().code() != FindingCode.ITEMS_LOST
+                || seen.scope().counted().stream()
+                        .map(CountedChange::counter)
+                        .filter(each -> type.equals(Optional.of(each.type())))
+                        .allMatch(each -> seen.after().hasTraffic(Set.of(each.key())));
     }
 
     /** A restart empties memory and queues, and so hides a slow fault for a while. */

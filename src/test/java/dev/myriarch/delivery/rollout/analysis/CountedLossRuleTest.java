@@ -3,11 +3,18 @@ package dev.myriarch.delivery.rollout.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.Configs;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.AnalysisJson;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.dataflow.LossCounter;
+import dev.myriarch.fleet.gitops.model.DataFlowRules;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ServerAvailability;
 import dev.myriarch.testing.Seeds;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Random;
 import java.util.function.IntFunction;
@@ -91,6 +98,49 @@ final class CountedLossRuleTest {
                 losing(report -> report == -9 || report == -4 || report >= 1 ? 40 : 0);
 
         assertThat(lab.canary(EDITED, bursts, CLEAN)).isEqualTo("passed");
+    }
+
+    @Test
+    void failsALastingLossOfTheSizeOfEarlierBursts() {
+        lab.canary(
+                EDITED,
+                losing(report -> report == -9 || report == -4 || report >= 0 ? 40 : 0),
+                CLEAN);
+
+        assertThat(lab.run(5, 0)).isEqualTo(FINDING);
+    }
+
+    @Test
+    void aFixEndsTheFailureOnlyOnceItemsHaveGoneThroughTheComponent() {
+        String fix = SAMPLED.replace("5000", "4000");
+
+        assertThat(recheck(fix, LOSES)).isEqualTo(Recheck.Result.DEVIATES);
+        assertThat(recheck(fix, CLEAN)).isEqualTo(Recheck.Result.RECOVERED);
+        assertThat(recheck(fix, report -> counted(report < 0 ? 100 : 0, 0)))
+                .isEqualTo(Recheck.Result.NO_DATA);
+        assertThat(recheck(EffectLab.PLAIN, UNCOUNTED)).isEqualTo(Recheck.Result.RECOVERED);
+    }
+
+    /** Checks the finding of a failed change on a host that has run the fix since report 0. */
+    private static Recheck.Result recheck(String fix, IntFunction<FlowFigures> figures) {
+        var failed = new EffectLab();
+        failed.canary(EDITED, LOSES, CLEAN);
+        var fleet = new WrittenFleet();
+        fleet.add(0, TargetStatus.SUCCEEDED, EDITED, figures);
+        Analysis analysis = fleet.round(8, 0);
+        Duration interval = Duration.ofSeconds(5);
+        Instant changedAt = failed.finding().extent().since();
+        var round =
+                new RoundInput(
+                        new RoundInput.Settings(
+                                DataFlowRules.DEFAULT, interval, interval, RoundInput.Mode.WATCH),
+                        analysis,
+                        0,
+                        Instant.EPOCH,
+                        changedAt.plus(interval.multipliedBy(8)),
+                        ServerAvailability.uninterrupted(Duration.ZERO));
+        AgentId agent = WrittenFleet.id(1);
+        return new Recheck(round, fleet, fleet, failed.finding()).of(agent, agent, fix, changedAt);
     }
 
     @Test
