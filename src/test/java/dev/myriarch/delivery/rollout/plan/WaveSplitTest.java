@@ -34,12 +34,7 @@ final class WaveSplitTest {
     @ParameterizedTest
     @ValueSource(strings = {"default", "checked", "kubernetes-agents", "kubernetes-gateways"})
     void noWaveOfAnInitPolicyHasMoreThanHalfOfAFleet(String name) throws IOException {
-        RolloutPolicy policy =
-                TestRepository.empty()
-                        .file("policy.yaml", Files.readString(POLICIES.resolve(name + ".yaml")))
-                        .snapshot()
-                        .policy(name)
-                        .orElseThrow();
+        RolloutPolicy policy = ofInit(name);
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = new SplittableRandom(seed);
             int size = seed < 60 ? 3 + seed : 3 + random.nextInt(seed % 10 == 0 ? 300 : 12);
@@ -86,6 +81,28 @@ final class WaveSplitTest {
         assertThat(connected(view).subList(0, 4).stream().mapToLong(Long::longValue).sum())
                 .as("connected agents do not wait for offline ones")
                 .isEqualTo(online);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4, 10, 19, 200})
+    void everyCheckOfInitRunsBeforeTheLastWave(int size) throws IOException {
+        RolloutView view = planned(RolloutKind.CONFIG, ofInit("checked"), fleet(size, 0));
+        List<RolloutPolicy.Wave> waves = view.policy().waves();
+
+        assertThat(
+                        IntStream.range(0, waves.size() - 1)
+                                .filter(wave -> sizes(view).get(wave) > 0)
+                                .mapToObj(waves::get)
+                                .flatMap(each -> each.checks().stream()))
+                .containsAll(waves.stream().flatMap(each -> each.checks().stream()).toList());
+    }
+
+    private static RolloutPolicy ofInit(String name) throws IOException {
+        return TestRepository.empty()
+                .file("policy.yaml", Files.readString(POLICIES.resolve(name + ".yaml")))
+                .snapshot()
+                .policy(name)
+                .orElseThrow();
     }
 
     @Test

@@ -53,7 +53,7 @@ spec:
           passWhen: value <= 0
     - name: few
       percent: 10
-      checks:
+      checks: &volume-checks
         # The share of what comes in that goes out again, compared with the same before the wave.
         - name: dropped
           prometheus:
@@ -77,7 +77,8 @@ spec:
               instance=~"[[ hosts ]]([.:].*)?"}[5m] offset 1d))
           passWhen: value >= 0.5
           passes: 5
-    - {name: half, percent: 50}
+    # In a small fleet, "few" has no agents, and its checks do not run.
+    - {name: half, percent: 50, checks: *volume-checks}
     # The last wave also gets the offline agents. The split keeps it to half of the fleet too.
     - {name: all, percent: 100, splitAbovePercent: 50}
   maxConcurrent: 50
