@@ -130,6 +130,30 @@ final class ChangeProblemPgTest {
     }
 
     @Test
+    void noCommitIsBlamedIfTheRestoredHostDeliversOnlyOnceAnOutageEnds() {
+        run("start pay-staging-policy.restore=on; push pay.retry=v1; outage pay-staging; wait 7");
+        run("recover; wait 5");
+
+        Value next = next("pay-staging");
+        assertThat(suspects(next)).as(Json.write(next)).isEmpty();
+        assertThat(text(next, "problem.title")).endsWith("the destination may have been down");
+        assertThat(text(recommended(next), "kind")).isEqualTo("retry");
+    }
+
+    @Test
+    void noCommitIsBlamedIfOnlyTheCanaryFailsAndAlsoWithoutTheChange() {
+        run("start web-staging-policy.canary=on web-staging-policy.restore=on");
+        run("push web.retry=v1; outage web-staging-1; wait 9");
+
+        Value next = next("web-staging");
+        assertThat(next.at("problem").at("hosts").textsOrEmpty())
+                .as(Json.write(next))
+                .containsExactly("web-staging-1");
+        assertThat(text(next, "problem.evidence")).isEmpty();
+        assertThat(suspects(next)).isEmpty();
+    }
+
+    @Test
     void undoneCommitIsAProblemUntilGitRevertsIt() {
         run("push pay-staging.queue=v1; wait 3; undo v1; wait 3");
 

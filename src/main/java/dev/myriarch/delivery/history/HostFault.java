@@ -29,11 +29,13 @@ public record HostFault(String error, List<String> hosts, int hostCount, Evidenc
         hosts = hosts.stream().limit(HistoryReason.MAX_ITEMS).toList();
     }
 
-    /** What rules out a cause that all hosts share, such as an outage. */
+    /** What tells a fault of the change from one of a destination or a host. */
     public enum Evidence {
         NONE(""),
         UNCHANGED_HOSTS_DELIVER("only hosts with the change fail"),
         RESTORED_HOSTS_DELIVER("the failed hosts deliver again with their previous configuration"),
+        OUTAGE_ENDED(
+                "the hosts also failed with their previous configuration, and now deliver again"),
         OTHER_HOSTS_APPLIED("other hosts of the fleet have applied their configuration");
 
         private final String text;

@@ -11,8 +11,9 @@ import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.fleet.dataflow.AgentFlow;
-import dev.myriarch.fleet.dataflow.ComponentFigures;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.DroppingRule;
+import dev.myriarch.fleet.dataflow.FlowHistory;
 import dev.myriarch.fleet.dataflow.FlowSample;
 import dev.myriarch.fleet.dataflow.FlowStore;
 import dev.myriarch.platform.domain.AgentId;
@@ -21,10 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the failed hosts of rollouts, their error, and whether they recovered. Thread-safe. */
 public record HostFaults(RolloutStore rollouts, FlowStore flows) {
+    /** A restored host fails too if it loses this share of its items. */
+    private static final double FAILING_SHARE = 0.5;
+
     private static final TargetQuery FAILED =
             new TargetQuery(
                     Optional.empty(),
@@ -59,12 +64,12 @@ public record HostFaults(RolloutStore rollouts, FlowStore flows) {
                         : rollouts.failures(rollout).mostCommonError().orElse(known.error()),
                 failed.items().stream().map(RolloutTarget::hostName).toList(),
                 (int) failed.total(),
-                haveRecovered(rollout, failed, findings)
-                        ? Evidence.RESTORED_HOSTS_DELIVER
-                        : known.evidence());
+                ofRestoredHosts(rollout, failed, findings).orElse(known.evidence()));
     }
 
-    private boolean haveRecovered(Rollout rollout, TargetPage failed, List<CheckFinding> findings) {
+    /** Empty while they show nothing. A failure without the change is no evidence against it. */
+    private Optional<Evidence> ofRestoredHosts(
+            Rollout rollout, TargetPage failed, List<CheckFinding> findings) {
         List<ComponentSignal> exporters =
                 findings.stream()
                         .filter(CheckFinding::isRetryableExport)
@@ -82,24 +87,53 @@ public record HostFaults(RolloutStore rollouts, FlowStore flows) {
         if (exporters.isEmpty()
                 || failed.items().isEmpty()
                 || rollouts.rolledBackAfterFailure(rollout).agents() < failed.total()) {
-            return false;
+            return Optional.empty();
         }
         Map<AgentId, AgentFlow> reports =
                 flows.find(failed.items().stream().map(RolloutTarget::agent).toList());
-        return failed.items().stream()
-                .allMatch(each -> delivers(each, reports.get(each.agent()), exporters));
+        List<Restored> hosts =
+                failed.items().stream()
+                        .map(each -> Restored.of(each, reports.get(each.agent()), exporters))
+                        .toList();
+        boolean hasFailedAgain = hosts.stream().anyMatch(Restored::hasFailed);
+        if (hosts.stream().allMatch(Restored::delivers)) {
+            return Optional.of(
+                    hasFailedAgain ? Evidence.OUTAGE_ENDED : Evidence.RESTORED_HOSTS_DELIVER);
+        }
+        return hasFailedAgain ? Optional.of(Evidence.NONE) : Optional.empty();
     }
 
-    /** Only a report of a process that started after the failure counts. */
-    private static boolean delivers(
-            RolloutTarget target, @Nullable AgentFlow flow, List<ComponentSignal> exporters) {
-        if (flow == null || flow.samples().isEmpty() || flow.dropping().isPresent()) {
-            return false;
+    /**
+     * What a host has reported with its previous configuration.
+     *
+     * @param hasFailed at any time that its samples still show
+     */
+    private record Restored(boolean hasFailed, boolean delivers) {
+        /** Only the reports of a process that started after the failure count. */
+        static Restored of(
+                RolloutTarget target, @Nullable AgentFlow flow, List<ComponentSignal> exporters) {
+            Instant failedAt = target.state().finishedAt().orElse(Instant.MAX);
+            List<FlowSample> process =
+                    flow == null ? List.of() : FlowHistory.lastProcess(flow.samples());
+            if (flow == null
+                    || process.isEmpty()
+                    || process.getLast().processStart().isBefore(failedAt)) {
+                return new Restored(false, false);
+            }
+            return new Restored(
+                    exporters.stream().anyMatch(each -> hasFailed(each, process)),
+                    flow.dropping().isEmpty()
+                            && exporters.stream()
+                                    .map(process.getLast().figures()::of)
+                                    .allMatch(each -> each.sent() > 0 && each.lost() == 0));
         }
-        FlowSample latest = flow.samples().getLast();
-        return !latest.processStart().isBefore(target.state().finishedAt().orElse(Instant.MAX))
-                && exporters.stream()
-                        .map(latest.figures()::of)
-                        .allMatch((ComponentFigures each) -> each.sent() > 0 && each.lost() == 0);
+
+        private static boolean hasFailed(ComponentSignal exporter, List<FlowSample> process) {
+            return IntStream.rangeClosed(1, process.size())
+                    .mapToObj(end ->
+                            DroppingRule.problem(exporter, process.subList(0, end), FAILING_SHARE))
+                    .flatMap(Optional::stream)
+                    .anyMatch(DroppingRule.Problem::isConfirmed);
+        }
     }
 }

@@ -68,8 +68,9 @@ public record NextAnswer(
                             "Git no longer has the change, so no later rollout brings it back";
                     case FIX -> "the hosts stay as they are until that commit rolls out";
                     case MANUAL -> "the server changes nothing until you have done that";
+                    case RETRY -> "the failed hosts get the change again";
                     case WAIT ->
-                            "the collectors keep retrying; an undo would restart them, and they lose what they have queued in memory";
+                            "the collectors retry for as long as their settings and queues allow; an undo would restart them, and they lose what they have queued in memory";
                     default -> null;
                 });
     }

@@ -256,7 +256,11 @@ final class RolloutQuestions {
     /** Whether an outage explains the failure as well as the change does. */
     private boolean mayBeOutage() {
         return reason.has(Fact.RETRYABLE_EXPORT)
-                && at.fault().evidence() == HostFault.Evidence.NONE;
+                && (at.fault().evidence() == HostFault.Evidence.NONE || hasOutageEnded());
+    }
+
+    private boolean hasOutageEnded() {
+        return at.fault().evidence() == HostFault.Evidence.OUTAGE_ENDED;
     }
 
     /** False if only an operator or a guard has paused the rollout. */
@@ -273,9 +277,13 @@ final class RolloutQuestions {
 
     private NextStep withProblem(List<NextAnswer> answers) {
         if (mayBeOutage()) {
-            String title = "exports are failing in fleet %2$s, and the destination may be down";
+            String title =
+                    hasOutageEnded()
+                            ? "exports failed in fleet %2$s, and the destination may have been down"
+                            : "exports are failing in fleet %2$s, and the destination may be down";
+            Kind best = hasOutageEnded() ? Kind.RETRY : Kind.WAIT;
             return NextStep.of(
-                    at.problem(title, true, List.of()), answers, each -> each.kind() == Kind.WAIT);
+                    at.problem(title, true, List.of()), answers, each -> each.kind() == best);
         }
         String state =
                 isOver
