@@ -154,6 +154,21 @@ final class ChangeProblemPgTest {
     }
 
     @Test
+    void problemCountsTheRejectingHostsBeyondThoseThatItNames() {
+        run("start");
+        for (int each = 0; each < 12; each++) {
+            world.join(FleetId.of("pay-staging"), host -> host.breakWith(Fault.REJECTED));
+        }
+        run("wait 3");
+
+        Value next = next("pay-staging");
+        assertThat(text(next, "problem.title"))
+                .as(Json.write(next))
+                .isEqualTo("12 hosts of fleet pay-staging rejected the configuration");
+        assertThat(next.at("problem").at("hosts").textsOrEmpty()).hasSize(10);
+    }
+
+    @Test
     void undoneCommitIsAProblemUntilGitRevertsIt() {
         run("push pay-staging.queue=v1; wait 3; undo v1; wait 3");
 

@@ -159,11 +159,16 @@ final class World implements AutoCloseable {
     }
 
     void join(FleetId fleet) {
+        join(fleet, _ -> {});
+    }
+
+    void join(FleetId fleet, Consumer<Host> beforeBoot) {
         hosts.add(
                 new Host(
                         this,
                         fleet,
                         1 + (int) hosts.stream().filter(host -> host.fleet == fleet).count()));
+        beforeBoot.accept(hosts.getLast());
         hosts.getLast().boot();
     }
 

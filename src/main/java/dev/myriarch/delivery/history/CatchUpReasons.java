@@ -74,7 +74,7 @@ final class CatchUpReasons {
                                 .toList());
     }
 
-    /** The hosts that share the error of the first one with this lack. */
+    /** Counts all hosts with this lack, and names some that share the error of the first. */
     private static HostFault faultOf(HistoryStore.Hosts hosts, Lack lack) {
         List<LackingHost> all =
                 hosts.examples().stream().filter(each -> each.lack() == lack).toList();
@@ -87,7 +87,7 @@ final class CatchUpReasons {
         return new HostFault(
                 error,
                 names,
-                names.size(),
+                all.getFirst().alike(),
                 lack == Lack.FAILED && hosts.current() > hosts.lacking()
                         ? HostFault.Evidence.OTHER_HOSTS_APPLIED
                         : HostFault.Evidence.NONE);

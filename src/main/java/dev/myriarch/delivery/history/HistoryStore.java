@@ -95,10 +95,11 @@ public interface HistoryStore {
 
     /**
      * @param error why it rejected its configuration; empty for any other lack
+     * @param alike how many hosts of the fleet have this lack, including this one
      */
-    record LackingHost(String name, Lack lack, String error) {
+    record LackingHost(String name, Lack lack, String error, int alike) {
         public LackingHost(String name, Lack lack) {
-            this(name, lack, "");
+            this(name, lack, "", 1);
         }
     }
 

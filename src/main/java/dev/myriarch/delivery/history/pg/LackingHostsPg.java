@@ -21,7 +21,8 @@ final class LackingHostsPg {
               coalesce((SELECT cause FROM agent_listing WHERE agent_id = example.id AND example.lack = 'FAILED'), '') AS error
             FROM (SELECT count(*) - count(lack) AS have, count(lack) AS lacking,
               count(lack) FILTER (WHERE is_kept) AS kept FROM member) counts
-            LEFT JOIN (SELECT id, host_name, lack, array_position('{RENDER_ERROR,FAILED,NOT_OFFERED,KEPT,APPLYING,OFFLINE}', lack) AS rank
+            LEFT JOIN (SELECT id, host_name, lack, array_position('{RENDER_ERROR,FAILED,NOT_OFFERED,KEPT,APPLYING,OFFLINE}', lack) AS rank,
+              count(*) OVER (PARTITION BY lack) AS alike
               FROM member WHERE lack IS NOT NULL ORDER BY rank, host_name LIMIT 10) example ON true
             ORDER BY rank, host_name
             """;
@@ -91,7 +92,8 @@ final class LackingHostsPg {
                                                         new LackingHost(
                                                                 row.text("host_name"),
                                                                 Lack.valueOf(lack),
-                                                                row.text("error")))));
+                                                                row.text("error"),
+                                                                row.integer("alike")))));
         Counted all = rows.getFirst();
         List<LackingHost> examples =
                 rows.stream().flatMap(each -> each.example().stream()).toList();
