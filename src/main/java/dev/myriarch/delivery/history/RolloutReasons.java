@@ -165,10 +165,6 @@ public final class RolloutReasons {
         if (kind.isVersioned()) {
             return "rollout of %s %s".formatted(kind.text(), rollout.change().to());
         }
-        if (rollout.purpose() == RolloutPurpose.REVERT
-                && UndoReason.commitIn(rollout.request().reason()).isPresent()) {
-            return "undo";
-        }
         return switch (rollout.purpose()) {
             case CHANGE -> "rollout";
             case REVERT -> "undo";
