@@ -120,7 +120,12 @@ function PlanCommits({ plans, side }: { plans: readonly ActionPlan[]; side: 'los
         note={({ sha, undone }) => (
           <>
             {onlyIn(plans, (plan) => plan[side].some((each) => each.sha === sha))}
-            {undone && <strong> was undone, and comes back</strong>}
+            {undone && (
+              <strong>
+                {' '}
+                was undone, and comes back{commits.size > 1 && ' unless a later commit fixes it'}
+              </strong>
+            )}
           </>
         )}
       />

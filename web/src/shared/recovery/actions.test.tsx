@@ -119,6 +119,11 @@ it.each<[Action, string, RegExp | undefined, object]>([
   },
 );
 
+it('does not say that an undone commit comes back if another commit may fix it', async () => {
+  await open({ kind: 'unpin', fleet: STAGING });
+  await screen.findByText('was undone, and comes back unless a later commit fixes it');
+});
+
 it('shows an equal diff once, and names the fleet in which the undo failed', async () => {
   const fleets = [
     { fleet: STAGING, done: true, message: 'reverted' },
