@@ -45,6 +45,10 @@ final class RollbackInvariant implements Invariant {
         request.target(world.git)
                 .ifPresent(target ->
                         undone.removeIf(each -> each.fleet() == fleet && target.has(each.value())));
+        if (warnsOfLaterFleets(request) && world.pinned(fleet.production()).isEmpty()) {
+            Settings target = request.target(world.git).orElse(Settings.NONE);
+            undone.removeIf(each -> each.fleet() == fleet.production() && target.has(each.value()));
+        }
         if (request.kind() == Request.Kind.RESUME && world.pinned(fleet).isEmpty()) {
             Settings resumed = world.followedSettings(fleet);
             undone.removeIf(each -> each.fleet() == fleet && resumed.has(each.value()));
@@ -62,6 +66,11 @@ final class RollbackInvariant implements Invariant {
         } else if (request.kind() == Request.Kind.REVERT) {
             request.commit().ifPresent(commit -> addUndone(request, commit));
         }
+    }
+
+    private static boolean warnsOfLaterFleets(Request request) {
+        return request.plan().at("warnings").textsOrEmpty().stream()
+                .anyMatch(each -> each.contains("fleets that come after this one"));
     }
 
     /** Its plan names no revision if the hosts had different ones. */

@@ -52,6 +52,12 @@ public record ActionPlanner(
 
     ActionPlan plan(Snapshot active, ActionTarget target) {
         List<String> warnings = new ArrayList<>(warnings(target.commits()));
+        if (!target.commits().restored().isEmpty()
+                && active.fleets().stream()
+                        .anyMatch(each -> each.upstreams().contains(target.fleet()))) {
+            warnings.add(
+                    "after the soak, the fleets that come after this one can get the undone change too");
+        }
         List<MaskingChange> masking = masking(target.diff(), warnings);
         warnings.addAll(0, masking.stream().flatMap(each -> each.warning().stream()).toList());
         List<String> masks =
