@@ -143,8 +143,8 @@ public interface RolloutStore {
 
     /**
      * The newest target of each of these agents in a rollout of this fleet and kind; none where it
-     * has none. Other fleets that an agent was in meanwhile do not count. Their progress is left
-     * out.
+     * has none. Other fleets that an agent was in meanwhile do not count, except that a rollout
+     * completed there outdates a superseded one of this fleet. Their progress is left out.
      */
     Map<AgentId, LatestTarget> latestTargets(
             String fleet, RolloutKind kind, Collection<AgentId> agents);

@@ -195,18 +195,28 @@ final class TargetSql {
      * history in the fleet brings along a change that it was trying in another fleet, as after a
      * rename or a new selector; that rollout counts as superseded. It also brings along a completed
      * rollout that it missed, if the new fleet assigns it the same configuration.
+     *
+     * <p>A target of a superseded configuration rollout is no history once the agent has succeeded
+     * in a later, completed one, as under another name of the fleet. A rollback would otherwise
+     * return to what the agent had before the superseded rollout.
      */
     static final String LATEST =
             """
             WITH asked (fleet, kind) AS NOT MATERIALIZED (SELECT ?::text, ?::text),
-            own AS NOT MATERIALIZED (SELECT id, created_at FROM rollouts JOIN asked USING (fleet, kind)
-              WHERE purpose <> 'restart'),
+            own AS NOT MATERIALIZED (SELECT id, created_at, kind = 'config' AND status = 'superseded' AS may_be_outdated
+              FROM rollouts JOIN asked USING (fleet, kind) WHERE purpose <> 'restart'),
             found AS MATERIALIZED (
               SELECT COALESCE(
                 (SELECT ctid FROM rollout_targets WHERE agent_id = wanted.id
-                   AND rollout_id = (SELECT id FROM own ORDER BY created_at DESC, id DESC LIMIT 1)),
-                (SELECT o.ctid FROM rollout_targets o JOIN own ON own.id = o.rollout_id
-                 WHERE o.agent_id = wanted.id ORDER BY own.created_at DESC, own.id DESC LIMIT 1),
+                   AND rollout_id = (SELECT CASE WHEN NOT may_be_outdated THEN id END FROM own ORDER BY created_at DESC, id DESC LIMIT 1)),
+                (SELECT place FROM (SELECT o.ctid AS place, o.created_at, own.may_be_outdated
+                   FROM rollout_targets o JOIN own ON own.id = o.rollout_id
+                   WHERE o.agent_id = wanted.id ORDER BY own.created_at DESC, own.id DESC LIMIT 1) newest
+                 WHERE NOT may_be_outdated OR (SELECT true FROM rollout_targets later
+                   WHERE later.agent_id = wanted.id AND later.finished_at > newest.created_at
+                     AND later.status = 'succeeded' AND later.observations ->> 'isSuspect' IS DISTINCT FROM 'true'
+                     AND (SELECT kind = 'config' AND purpose <> 'restart' AND status = 'completed'
+                       FROM rollouts WHERE id = later.rollout_id) LIMIT 1) IS NULL),
                 (SELECT CASE WHEN o.status = 'skipped' AND o.reason = 'offline' AND r.status = 'completed'
                     AND o.to_ref = (SELECT assigned_config_hash FROM agents WHERE id = wanted.id) THEN o.ctid END
                   FROM rollout_targets o CROSS JOIN LATERAL (SELECT status, created_at FROM rollouts
