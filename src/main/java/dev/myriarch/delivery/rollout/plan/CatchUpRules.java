@@ -2,6 +2,8 @@ package dev.myriarch.delivery.rollout.plan;
 
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.RolloutFlag;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.Waiting.Code;
 import dev.myriarch.delivery.rollout.backlog.Backlog;
 import dev.myriarch.delivery.rollout.decision.AgentView;
@@ -18,6 +20,7 @@ import dev.myriarch.delivery.rollout.policy.StartTimes;
 import dev.myriarch.delivery.rollout.policy.StartTimes.StartTime;
 import dev.myriarch.delivery.rollout.policy.Zones;
 import dev.myriarch.fleet.agent.Reported;
+import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
@@ -27,6 +30,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Decides when an agent gets the configuration of a completed rollout that skipped it. The offer is
@@ -83,6 +88,52 @@ public final class CatchUpRules {
         missed(view).forEach(pass::decide);
         return new Result(
                 List.copyOf(pass.offers), List.copyOf(pass.waits), List.copyOf(pass.inRollout));
+    }
+
+    /**
+     * Offers a new revert to its offline targets that have an offer pending. They would otherwise
+     * apply the reverted change when they connect, until a rollout completes without them. A hotfix
+     * has run nowhere yet, so it waits for its waves.
+     */
+    static List<Change.OfferConfig> replacePendingOffers(FleetView view, Change.Create create) {
+        FleetView.Goal goal = view.goal().orElseThrow();
+        if (goal.purpose() != RolloutPurpose.REVERT
+                || HotfixId.parse(goal.to()).isPresent()
+                || goal.policy().gates().oneAtATime()) {
+            return List.of();
+        }
+        long wavesBeforeApproval =
+                create.rollout().waves().stream()
+                        .takeWhile(each -> !each.requireApproval())
+                        .count();
+        Set<AgentId> approved =
+                create.targets().stream()
+                        .filter(target -> target.wave() < wavesBeforeApproval)
+                        .map(RolloutTarget::agent)
+                        .collect(Collectors.toSet());
+        return view.candidates().stream()
+                .map(Candidate::agent)
+                .filter(agent -> approved.contains(agent.id()) && !agent.link().online())
+                // After a restore, the last report may be older than what the agent runs.
+                .filter(agent -> agent.wanted().restore() == AgentView.Restore.NONE)
+                .filter(CatchUpRules::hasUnreceivedOffer)
+                .map(agent ->
+                        new Change.OfferConfig(
+                                agent.id(),
+                                view.fleet(),
+                                agent.wanted().desired(),
+                                agent.wanted().assigned().orElseThrow()))
+                .toList();
+    }
+
+    /** The agent restarts anyway when it connects, and would do so with an outdated change. */
+    private static boolean hasUnreceivedOffer(AgentView agent) {
+        Optional<ConfigHash> received =
+                agent.running().config().flatMap(Reported.RemoteConfig::hash);
+        // A supervisor that has rolled a rejected offer back reports its previous hash too.
+        return received.isPresent()
+                && !received.equals(agent.wanted().desired())
+                && agent.wanted().failed().isEmpty();
     }
 
     /** The goal of a rollout that has only agents that catch up. */
@@ -180,16 +231,6 @@ public final class CatchUpRules {
                     .filter(latest ->
                             latest.target().observations().before() == Observations.Before.HARMED)
                     .isPresent();
-        }
-
-        /** The agent restarts anyway when it connects, and would do so with an outdated change. */
-        private static boolean hasUnreceivedOffer(AgentView agent) {
-            Optional<ConfigHash> received =
-                    agent.running().config().flatMap(Reported.RemoteConfig::hash);
-            // A supervisor that has rolled a rejected offer back reports its previous hash too.
-            return received.isPresent()
-                    && !received.equals(agent.wanted().desired())
-                    && agent.wanted().failed().isEmpty();
         }
 
         private boolean needsRollout(AgentView agent, Code obstacle) {

@@ -103,7 +103,7 @@ final class PlanDraft {
                                         || wanted(goal, each.agent()).isPresent())
                         .toList();
         if (!members.isEmpty()) {
-            create(goal, members);
+            offer(CatchUpRules.replacePendingOffers(view, create(goal, members)));
         }
         return new Decision(changes, effects, Optional.empty(), reason);
     }
@@ -189,14 +189,16 @@ final class PlanDraft {
         CatchUpRules.Result result = CatchUpRules.decide(view, now);
         Set<AgentId> excluded =
                 gettingNewer.stream().map(each -> each.agent().id()).collect(Collectors.toSet());
-        List<Change.OfferConfig> offers =
-                result.offers().stream().filter(each -> !excluded.contains(each.agent())).toList();
+        offer(result.offers().stream().filter(each -> !excluded.contains(each.agent())).toList());
+        return result.inRollout();
+    }
+
+    private void offer(List<Change.OfferConfig> offers) {
         if (!offers.isEmpty()) {
             changes.addAll(offers);
             effects.add(
                     new Effect.PushConfig(offers.stream().map(Change.OfferConfig::agent).toList()));
         }
-        return result.inRollout();
     }
 
     /**
@@ -276,7 +278,7 @@ final class PlanDraft {
         };
     }
 
-    private void create(Goal goal, List<Candidate> lacking) {
+    private Change.Create create(Goal goal, List<Candidate> lacking) {
         Change.Create create = NewRollout.of(view, goal, lacking, now);
         changes.add(create);
         effects.add(
@@ -297,6 +299,7 @@ final class PlanDraft {
                                         },
                                         Plural.of(lacking.size(), "agent"))));
         reason = goal.to() + " is missing on " + Plural.of(lacking.size(), "agent");
+        return create;
     }
 
     /** A revision is as short as in the log lines of the sync that brought it. */

@@ -6,16 +6,19 @@ import dev.myriarch.delivery.rollout.KeptRollout;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore.LatestTarget;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.engine.RolloutWaiting;
 import dev.myriarch.delivery.rollout.simulation.SimulatedStore.Written;
+import dev.myriarch.fleet.agent.Reported;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Wave;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -120,7 +123,7 @@ final class Rules {
                     noteTriedAgain(before, after);
                     new TargetRules(world, before, after, event, at).check();
                 }
-                case Change.OfferConfig offer -> checkOffer(offer, written, event);
+                case Change.OfferConfig offer -> checkOffer(offer, decision, written, event);
                 case Change.RecordPlannedTarget _ -> {}
                 case Change.OfferKeptPackage _ ->
                         throw new AssertionError("a configuration rollout offers a host package");
@@ -210,7 +213,10 @@ final class Rules {
 
     /** What agents are offered changes through rollouts, or for those who missed theirs. */
     private void checkOffer(
-            Change.OfferConfig offer, Written written, Optional<EngineEvent> event) {
+            Change.OfferConfig offer,
+            Decision decision,
+            Written written,
+            Optional<EngineEvent> event) {
         String next = offer.next().hex();
         noteCondition(offer.agent());
         world.revertRules()
@@ -220,7 +226,17 @@ final class Rules {
                                 .map(KeptRollout::rollout)
                                 .findFirst()
                                 .filter(_ -> event.isPresent()));
-        if (event.isEmpty()) {
+        if (startsRevertTo(decision, offer)) {
+            AgentView agent = world.store().agent(offer.agent()).orElseThrow().view();
+            unless(
+                    !agent.link().online()
+                            && !agent.running()
+                                    .config()
+                                    .flatMap(Reported.RemoteConfig::hash)
+                                    .equals(offer.expected()),
+                    "%s is offered a revert before its wave, and had no offer pending",
+                    offer.agent());
+        } else if (event.isEmpty()) {
             Optional<LatestTarget> missed =
                     world.store()
                             .latest(offer.agent())
@@ -238,6 +254,17 @@ final class Rules {
                 "%s is offered %s again, which it refused",
                 offer.agent(),
                 next);
+    }
+
+    private static boolean startsRevertTo(Decision decision, Change.OfferConfig offer) {
+        return decision.changes().stream()
+                .filter(Change.Create.class::isInstance)
+                .map(Change.Create.class::cast)
+                .filter(create -> create.rollout().purpose() == RolloutPurpose.REVERT)
+                .flatMap(create -> create.targets().stream())
+                .anyMatch(target ->
+                        target.agent().equals(offer.agent())
+                                && target.refs().to().equals(offer.next().hex()));
     }
 
     /** A restart belongs to a target, so waves, windows and freezes apply to it. */
