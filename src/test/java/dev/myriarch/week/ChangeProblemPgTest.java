@@ -189,6 +189,20 @@ final class ChangeProblemPgTest {
     }
 
     @Test
+    void noGitRevertIsRecommendedWhileAPossibleFixAwaitsItsPromotion() {
+        run("start; push web.filter=v1; promote web-production; rollback web-production; wait 1");
+        assertThat(text(recommended(next("web-production")), "kind")).isEqualTo("git_revert");
+
+        run("push web.filter=v2; wait 1");
+
+        Value next = next("web-production");
+        assertThat(text(next, "problem.title")).as(Json.write(next)).contains("was rolled back");
+        assertThat(list(next, "answers")).extracting(each -> text(each, "kind")).contains("wait");
+        assertThat(list(next, "answers"))
+                .noneMatch(each -> each.at("recommended").equals(Value.of(true)));
+    }
+
+    @Test
     void unpinIsNotSaidToBringBackAValueThatALaterCommitReplaces() {
         String good = run("push pay-staging.retry=v1; wait 3");
         run("push pay-staging.queue=v2; wait 3; push pay-staging.queue=v3; wait 3");

@@ -217,8 +217,13 @@ final class GitQuestions {
                         answers.add(each.onlyIf("you have repaired the hosts or the destination")));
         answers.add(
                 fix(at, inGit, ", which starts a new rollout").onlyIf("you can correct the fault"));
-        return NextStep.of(
-                problem, answers, each -> each.isRepair() && !reason.has(Fact.RETRYABLE_EXPORT));
+        boolean needsRepair = !reason.has(Fact.RETRYABLE_EXPORT) && !mayHaveFix(at);
+        return NextStep.of(problem, answers, each -> each.isRepair() && needsRepair);
+    }
+
+    /** Only the operator knows whether a commit that awaits its promotion is the fix. */
+    static boolean mayHaveFix(Situation at) {
+        return !possibleFixes(at, Code.PROMOTION).isEmpty();
     }
 
     /** The ways to end a stopped change in Git: a later commit that waits, or else an undo. */

@@ -167,7 +167,10 @@ final class RolloutQuestions {
             }
         }
         String title = "the rollout in fleet %2$s is paused, because it still has %1$s";
-        return NextStep.of(at.problem(title, false, held), answers, NextAnswer::isRepair);
+        return NextStep.of(
+                at.problem(title, false, held),
+                answers,
+                each -> each.isRepair() && !GitQuestions.mayHaveFix(at));
     }
 
     private NextStep ofStop(boolean isPaused) {
