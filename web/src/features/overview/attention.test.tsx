@@ -106,7 +106,7 @@ it('makes one item of a commit that fails in several fleets, and keeps other com
   ]);
 });
 
-const missingMasking = [{ kind: 'lost', message: 'logs: mask no longer finds cards' }];
+const missingMasking = [{ kind: 'lost', message: 'logs: mask does not find cards' }];
 
 it('names a mask that a waiting fleet lacks in the item of the cause, which becomes a failure', async () => {
   const paused = stoppedIn(STAGING, { severity: 'attention' });

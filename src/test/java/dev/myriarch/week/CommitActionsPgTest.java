@@ -223,7 +223,7 @@ final class CommitActionsPgTest {
 
     @Test
     void statusNamesTheMaskingThatAHeldPromotionKeepsFromTheFleet() {
-        String lacks = "masking lost: logs: mask no longer finds";
+        String lacks = "masking missing: logs: mask does not find";
         run("push pay.mask=v-emails; until pay.mask=v-emails; wait 3");
         run("push pay.mask=v-emails-cards; wait 1");
         assertThat(myrctl(0, "status pay-production")).doesNotContain(lacks);
@@ -235,7 +235,7 @@ final class CommitActionsPgTest {
 
     @Test
     void statusNamesTheMaskThatAnUndoInBothStagesTookBackUntilItIsPromotedAgain() {
-        String lacks = "masking lost: logs: mask no longer finds secrets";
+        String lacks = "masking missing: logs: mask does not find secrets";
         String bad = run("push pay.queue=v1; wait 8");
         run("push pay.mask=v-secrets; push pay.batch=v2; until pay-production.batch=v2; wait 3");
         myrctl(0, "commit undo %s --reason test --yes", bad);
@@ -252,7 +252,7 @@ final class CommitActionsPgTest {
 
     @Test
     void statusNamesARolledBackMaskAfterAnotherCommit() {
-        String lacks = "masking lost: logs: mask no longer finds secrets";
+        String lacks = "masking missing: logs: mask does not find secrets";
         run("push web.mask=v-secrets; promote web-production; rollback web-production; wait 1");
         assertThat(myrctl(0, "status web-production")).contains(lacks);
 

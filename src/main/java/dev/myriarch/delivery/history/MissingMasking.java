@@ -65,6 +65,7 @@ public final class MissingMasking {
                 .limit(MAX_CONFIGS)
                 .flatMap(each -> diff(inGit, each.getValue(), each.getKey()).changes().stream())
                 .filter(each -> each.kind() != MaskingChange.Kind.GAINED)
+                .map(MaskingChange::asMissing)
                 .distinct()
                 .sorted()
                 .limit(MAX_LISTED)

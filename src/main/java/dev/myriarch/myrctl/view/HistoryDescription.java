@@ -43,7 +43,7 @@ public final class HistoryDescription {
         }
         for (Value fleet : fleets) {
             for (String line :
-                    MaskingText.warnings(fleet.at("revisionStatus").at("missingMasking"))) {
+                    MaskingText.missing(fleet.at("revisionStatus").at("missingMasking"))) {
                 out.append("! %s: %s\n".formatted(ResponseFields.text(fleet, "fleet"), line));
             }
         }
@@ -135,7 +135,7 @@ public final class HistoryDescription {
                 ResponseFields.text(status, "running.subject"),
                 DescriptionBuilder.around("by %s", ResponseFields.text(status, "running.author")));
         out.field("Git", ResponseFields.text(status, "text"));
-        out.lines("Compared with Git", MaskingText.warnings(status.at("missingMasking")));
+        out.lines("Compared with Git", MaskingText.missing(status.at("missingMasking")));
         out.lines("Details", details(status.at("reason")));
         out.next(status.at("reason").at("next"));
     }

@@ -12,11 +12,16 @@ public final class MaskingText {
 
     /** Such as "masking lost: logs: mask no longer finds secrets"; never a gain. */
     public static List<String> warnings(Value changes) {
-        return lines(changes, false);
+        return lines(changes, false, "lost");
+    }
+
+    /** For a status, such as "masking missing: logs: mask does not find secrets". */
+    public static List<String> missing(Value changes) {
+        return lines(changes, false, "missing");
     }
 
     public static List<String> gains(Value changes) {
-        return lines(changes, true);
+        return lines(changes, true, "lost");
     }
 
     /** The warnings of each {@code masking} in a plan, such as "! linux-hosts: masking lost: …". */
@@ -37,14 +42,14 @@ public final class MaskingText {
         value.entriesOrEmpty().values().forEach(each -> collect(each, own, lines));
     }
 
-    private static List<String> lines(Value changes, boolean areGains) {
+    private static List<String> lines(Value changes, boolean areGains, String lost) {
         return changes.elementsOrEmpty().stream()
                 .filter(each -> ResponseFields.text(each, "kind").equals("gained") == areGains)
                 .map(each ->
                         OutputText.plain(
                                 "masking %s: %s"
                                         .formatted(
-                                                ResponseFields.text(each, "kind"),
+                                                ResponseFields.text(each, "kind").replace("lost", lost),
                                                 ResponseFields.text(each, "message"))))
                 .toList();
     }

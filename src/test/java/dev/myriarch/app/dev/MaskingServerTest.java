@@ -25,6 +25,7 @@ final class MaskingServerTest {
     private static final String STEP =
             "  steps: {logs: [{use: mask@1, with: {find: [cards, emails]}}]}\n";
     private static final String LACKS = "masking lost: logs: mask no longer finds cards, emails";
+    private static final String MISSING = "masking missing: logs: mask does not find cards, emails";
 
     @TempDir private Path folder;
 
@@ -103,12 +104,12 @@ final class MaskingServerTest {
                     .isEqualTo("[cards, emails]");
             myrctl(fleet, "rollout rollback --yes " + rollout);
             awaitStatus(fleet, "stopped_rollout");
-            assertThat(myrctl(fleet, "status")).contains("! linux-hosts: " + LACKS);
+            assertThat(myrctl(fleet, "status")).contains("! linux-hosts: " + MISSING);
 
             myrctl(fleet, "fleet revert linux-hosts --reason slow --yes");
             awaitStatus(fleet, "reverted");
-            assertThat(myrctl(fleet, "status linux-hosts")).contains(LACKS);
-            assertThat(myrctl(fleet, "describe fleet linux-hosts")).contains(LACKS);
+            assertThat(myrctl(fleet, "status linux-hosts")).contains(MISSING);
+            assertThat(myrctl(fleet, "describe fleet linux-hosts")).contains(MISSING);
             Value unpin = Json.read(myrctl(fleet, "fleet unpin linux-hosts --dry-run -o json"));
             assertThat(ApiClient.text(unpin, "masking.0.kind")).isEqualTo("gained");
             assertThat(unpin.at("lostMasks").textsOrEmpty()).isEmpty();

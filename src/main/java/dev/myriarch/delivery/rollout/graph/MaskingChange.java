@@ -41,6 +41,14 @@ public record MaskingChange(Kind kind, FlowSignal signal, ComponentRef processor
         };
     }
 
+    /** In words for a fleet that may never have had the masking: "mask does not find secrets". */
+    public MaskingChange asMissing() {
+        String missing =
+                text.replaceFirst(" no longer (find|mask)s\\b", " does not $1")
+                        .replaceFirst(" goes back from (\\S+) to (\\S+)", " uses $2 instead of $1");
+        return new MaskingChange(kind, signal, processor, missing);
+    }
+
     @Override
     public int compareTo(MaskingChange other) {
         return ORDER.compare(this, other);
