@@ -59,6 +59,7 @@ export function NextStepView({
   const { button, dialog } = useActions();
   const { problem, answers = [] } = next ?? {};
   const hasFailed = problem?.severity === 'failed';
+  const blamesCommit = hasFailed && !answers.some(({ kind }) => kind === 'manual');
   const control = (answer: NextAnswer) => {
     const action = actionOf(answer);
     if (action) return button(action, answer.recommended);
@@ -72,7 +73,7 @@ export function NextStepView({
     <ul className={styles.step} aria-label={label}>
       {items.map((answer) => (
         <li key={`${answer.when} ${answer.text}`} className={styles.answer}>
-          <AnswerText answer={answer} hasFailed={hasFailed} {...context} />
+          <AnswerText answer={answer} blamesCommit={blamesCommit} {...context} />
           {control(answer)}
         </li>
       ))}
@@ -127,17 +128,20 @@ function Suspects({ problem, title, about }: Context & { problem: ChangeProblem 
 
 function AnswerText({
   answer,
-  hasFailed,
+  blamesCommit,
   title,
   about,
-}: Context & { answer: NextAnswer; hasFailed: boolean }) {
-  const { kind, when, consequence, commit } = answer;
+}: Context & { answer: NextAnswer; blamesCommit: boolean }) {
+  const { kind, consequence, commit } = answer;
   const isNamed =
     commit && (commit.sha === about || (commit.subject !== '' && title?.includes(commit.subject)));
+  const isInCondition = commit?.subject && answer.when?.includes(commit.subject);
   const text =
-    isNamed && (kind === 'accept' || kind === 'undo')
+    (isNamed || isInCondition) && (kind === 'accept' || kind === 'undo')
       ? answer.text.replace(commit.sha.slice(0, 7), 'this commit')
       : answer.text;
+  const isCertain = consequence && blamesCommit && kind === 'undo' && isNamed;
+  const when = isCertain ? '' : answer.when;
   if (!consequence)
     return (
       <span>
@@ -146,7 +150,7 @@ function AnswerText({
     );
   return (
     <span>
-      <strong>Recommended{when && !(hasFailed && kind === 'undo') && ` if ${when}`}:</strong>{' '}
+      <strong>Recommended{when && ` if ${when}`}:</strong>{' '}
       {kind === 'undo' && isNamed ? 'undo this commit' : text}.
       <br />
       Result: {consequence}.

@@ -105,6 +105,28 @@ final class ChangeProblemPgTest {
     }
 
     @Test
+    void waitForAnEditedExporterOffersToUndoTheEditBeforeALaterCommit() {
+        run("start web-staging-policy.canary=on; wait 2; log-outages; outage; wait 6");
+        String edit = run("push web.retry=v1; wait 3");
+        run("push web.batch=v2; wait 3");
+
+        Value next = next("web-staging");
+        assertThat(text(next, "text")).as(Json.write(next)).contains("exporter's new settings");
+        assertThat(text(next, "answers.0.commit.sha")).as(Json.write(next)).startsWith(edit);
+    }
+
+    @Test
+    void failureAfterTheRolloutMayHaveACauseOutsideOfGit() {
+        run("push web-staging.filter=v1-filters-late; wait 5; peak; wait 4");
+
+        Value next = next("web-staging");
+        assertThat(text(next, "problem.title")).as(Json.write(next)).contains("is failing");
+        assertThat(list(next, "answers"))
+                .extracting(each -> text(each, "kind") + " if " + text(each, "when"))
+                .anyMatch(each -> each.startsWith("manual if the cause is not in Git"));
+    }
+
+    @Test
     void undoAdvisesARollbackOnlyWhileAHostHasTheChange() {
         String bad =
                 run(

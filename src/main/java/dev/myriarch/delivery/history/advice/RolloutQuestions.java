@@ -115,9 +115,12 @@ final class RolloutQuestions {
                         override));
     }
 
-    /** Waiting is safe only for a right edit: a host that has a wrong one may drop its queue. */
+    /**
+     * Waiting is safe only for a right edit: a host that has a wrong one may drop its queue. The
+     * oldest commit leads, because later ones have usually only joined its wait.
+     */
     private NextStep ofEditedExporter() {
-        List<NextAnswer> answers = new ArrayList<>(ifBad());
+        List<NextAnswer> answers = new ArrayList<>(ifBad().reversed());
         answers.add(
                 at.plain(Kind.WAIT, "wait; the rollout continues when the exporter delivers")
                         .onlyIf("they are right"));
@@ -247,6 +250,11 @@ final class RolloutQuestions {
                                                 || suspects.stream().anyMatch(this::isMove)
                                         ? ", or the moved hosts have left again"
                                         : "")));
+        if (!reason.has(Fact.RETRYABLE_EXPORT)) {
+            answers.add(
+                    at.plain(Kind.MANUAL, "repair that; the failure ends when its check passes")
+                            .onlyIf("the cause is not in Git, such as a backend that rejects data"));
+        }
         List<HistoryEntry> all = at.view().of(at.fleet()).entries();
         if (!entries.isEmpty() && !entries.contains(all.getLast())) {
             answers.add(
