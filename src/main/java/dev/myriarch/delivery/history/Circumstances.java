@@ -58,6 +58,10 @@ public record Circumstances(
         FAILED_WAVE_CHECK,
         /** A finding pauses the rollout until an operator accepts it. */
         PAUSING_FINDING,
+        /** Hosts have failed for a loss that a component counts, which an operator can accept. */
+        ACCEPTABLE_LOSS,
+        /** An operator has accepted that loss, and no other finding is left to accept. */
+        ACCEPTED_LOSS,
         /** An exporter cannot reach its destination, which an outage would explain too. */
         RETRYABLE_EXPORT,
         /**
@@ -91,6 +95,8 @@ public record Circumstances(
     static Circumstances of(Rollout rollout) {
         TargetCounts counts = rollout.counts();
         boolean hasFailed = counts.of(TargetStatus.FAILED) > 0;
+        boolean hasLoss = DataFlowNotes.hasCountedLoss(rollout);
+        boolean canAccept = !DataFlowNotes.acceptable(rollout).isEmpty();
         return of(subject(rollout))
                 .with(HostFault.of(rollout))
                 .plus(Fact.MOVED_HOSTS, RolloutFlag.MOVED_AGENTS.isOn(rollout))
@@ -101,6 +107,8 @@ public record Circumstances(
                         hasFailed && counts.failedOrRolledBack() == counts.eligible())
                 .plus(Fact.FAILED_WAVE_CHECK, rollout.hasFailedCheck())
                 .plus(Fact.PAUSING_FINDING, !DataFlowNotes.pausing(rollout).isEmpty())
+                .plus(Fact.ACCEPTABLE_LOSS, hasLoss && canAccept)
+                .plus(Fact.ACCEPTED_LOSS, hasLoss && !canAccept)
                 .plus(
                         Fact.RETRYABLE_EXPORT,
                         DataFlowNotes.findings(rollout).stream()

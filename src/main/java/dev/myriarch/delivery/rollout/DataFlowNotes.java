@@ -101,11 +101,22 @@ public final class DataFlowNotes {
                         .toList();
         return all.stream()
                 .filter(each ->
-                        each.pauses()
-                                || (each.severity() == CheckFinding.Severity.FAIL
-                                        && each.subject().code() == FindingCode.ITEMS_LOST
-                                        && !decided.contains(each.subject())))
+                        each.pauses() || (isCountedLoss(each) && !decided.contains(each.subject())))
                 .toList();
+    }
+
+    /**
+     * Whether agents have failed for a loss that a component counts. They stay failed after its
+     * acceptance, so the rollout needs a retry: a resume would leave them without the change.
+     */
+    public static boolean hasCountedLoss(Rollout rollout) {
+        return rollout.counts().of(TargetStatus.FAILED) > 0
+                && findings(rollout).stream().anyMatch(DataFlowNotes::isCountedLoss);
+    }
+
+    private static boolean isCountedLoss(CheckFinding finding) {
+        return finding.severity() == CheckFinding.Severity.FAIL
+                && finding.subject().code() == FindingCode.ITEMS_LOST;
     }
 
     /** Those of the analysis, or else the volume drop that release 0.3.0 has found. */

@@ -111,6 +111,24 @@ final class CommitStatesTest {
     }
 
     @Test
+    void aCountedLossOffersItsAcceptanceAndThenARetry() {
+        commit("first", Optional.empty());
+        String revision = commit("second", Optional.empty()).sha();
+
+        NextStep open = choose(Code.ROLLOUT_PAUSED, "paused", revision, Fact.CONFIGURATION, Fact.FAILED_HOSTS, Fact.ACCEPTABLE_LOSS);
+        NextStep accepted = choose(Code.ROLLOUT_PAUSED, "paused", revision, Fact.CONFIGURATION, Fact.FAILED_HOSTS, Fact.ACCEPTED_LOSS);
+
+        assertThat(kinds(open)).contains(NextAnswer.Kind.ACCEPT, NextAnswer.Kind.RESUME);
+        assertThat(open.recommended().map(NextAnswer::kind)).contains(NextAnswer.Kind.UNDO);
+        assertThat(kinds(accepted)).doesNotContain(NextAnswer.Kind.ACCEPT);
+        assertThat(accepted.recommended()).isEmpty();
+        assertThat(accepted.answers())
+                .filteredOn(each -> each.kind() == NextAnswer.Kind.RETRY)
+                .map(NextAnswer::when)
+                .containsExactly("the accepted loss is their only fault");
+    }
+
+    @Test
     void aRetryableExportErrorAsksAboutTheDestinationFirst() {
         commit("first", Optional.empty());
         String revision = commit("second", Optional.empty()).sha();

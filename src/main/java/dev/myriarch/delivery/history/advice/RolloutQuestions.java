@@ -181,12 +181,7 @@ final class RolloutQuestions {
         boolean hasFailedHosts = reason.has(Fact.FAILED_HOSTS);
         boolean hasFailedCheck = reason.has(Fact.FAILED_WAVE_CHECK);
         if (hasFailedHosts) {
-            answers.add(
-                    at.onRollout(Kind.RETRY, "try the failed hosts again")
-                            .onlyIf(
-                                    mayBeOutage()
-                                            ? "it was down and has recovered, or you have repaired the hosts"
-                                            : "you have repaired the hosts or the destination"));
+            answers.add(at.onRollout(Kind.RETRY, "try the failed hosts again").onlyIf(whenToRetry()));
         } else if (hasFailedCheck) {
             answers.add(
                     at.onRollout(Kind.RETRY, "run the wave's checks again")
@@ -195,7 +190,10 @@ final class RolloutQuestions {
         if (isPaused && reason.has(Fact.PAUSING_FINDING)) {
             accept().or(() -> at.offer(HistoryAction.Kind.OTHER, Kind.ACCEPT_FINDING))
                     .ifPresent(each -> answers.add(each.onlyIf("the effect is intended")));
-        } else if (isPaused && !reason.has(Fact.ONLY_FAILED_HOSTS)) {
+        } else if (isPaused && reason.has(Fact.ACCEPTABLE_LOSS)) {
+            accept().ifPresent(each -> answers.add(each.onlyIf("the loss is intended")));
+        }
+        if (isPaused && !reason.has(Fact.PAUSING_FINDING) && !reason.has(Fact.ONLY_FAILED_HOSTS)) {
             String skip = hasFailedCheck ? "skip the failed check, and " : "";
             answers.add(
                     at.onRollout(Kind.RESUME, skip + "continue with the remaining hosts")
@@ -214,6 +212,15 @@ final class RolloutQuestions {
         }
         PromotionQuestions.ofHeldFix(at).ifPresent(answers::add);
         return withProblem(answers);
+    }
+
+    private String whenToRetry() {
+        if (mayBeOutage()) {
+            return "it was down and has recovered, or you have repaired the hosts";
+        }
+        return reason.has(Fact.ACCEPTED_LOSS)
+                ? "the accepted loss is their only fault"
+                : "you have repaired the hosts or the destination";
     }
 
     NextStep ofOpenFailure() {
@@ -311,10 +318,12 @@ final class RolloutQuestions {
                 repair = each;
             }
         }
+        // After an acceptance, recommending the undo would contradict the operator's decision.
+        boolean recommendsRepair = hasFinding() && !reason.has(Fact.ACCEPTED_LOSS);
         return NextStep.of(
                 at.problem("%s " + state + " in fleet %s", isFailure(), blamed),
                 answers,
-                hasFinding() ? repair::equals : _ -> false);
+                recommendsRepair ? repair::equals : _ -> false);
     }
 
     private String subject() {

@@ -73,10 +73,10 @@ public record CommitAcceptance(
                                     : "; list the fleet's other failures with: myrctl fleet accept %s --dry-run"
                                             .formatted(fleet)));
         }
-        List<RolloutId> staysPaused =
+        List<FleetAction.StaysPaused> staysPaused =
                 paused.stream()
                         .filter(each -> !ActionRules.resumesOnAcceptance(each))
-                        .map(Rollout::id)
+                        .map(each -> new FleetAction.StaysPaused(each.id(), DataFlowNotes.hasCountedLoss(each)))
                         .toList();
         var here = new FleetAction.Accept(fleet, pauses, marks, List.of(), staysPaused);
         if (here.findings().stream().noneMatch(AdvanceAcceptance::appliesTo)) {

@@ -70,16 +70,26 @@ public sealed interface FleetAction {
     record Pause(RolloutId rollout, CheckFinding finding) {}
 
     /**
+     * A rollout that an operator or failed agents have paused.
+     *
+     * @param needsRetry whether its failed agents can take the change once it is accepted
+     */
+    record StaysPaused(RolloutId rollout, boolean needsRetry) {
+        String command() {
+            return "myrctl rollout %s %s".formatted(needsRetry ? "retry" : "resume", rollout);
+        }
+    }
+
+    /**
      * @param marks the open failures, of which some repeat a finding in {@code pauses}
      * @param laterFleets those in which findings about volume and pipelines are accepted in advance
-     * @param staysPaused the rollouts that an operator or failed agents have paused
      */
     record Accept(
             String fleet,
             List<Pause> pauses,
             List<Mark> marks,
             List<String> laterFleets,
-            List<RolloutId> staysPaused)
+            List<StaysPaused> staysPaused)
             implements Change {
         /** The text of each failure, once. */
         public List<String> failures() {
@@ -117,8 +127,7 @@ public sealed interface FleetAction {
                                     + String.join(", ", laterFleets))
                     + staysPaused.stream()
                             .map(each ->
-                                    "; its rollout stays paused until you run: myrctl rollout resume "
-                                            + each)
+                                    "; its rollout stays paused until you run: " + each.command())
                             .collect(Collectors.joining());
         }
 

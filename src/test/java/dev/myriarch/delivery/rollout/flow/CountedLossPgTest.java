@@ -46,9 +46,11 @@ final class CountedLossPgTest {
             fleet.act(OperatorAction.ACCEPT_FINDING, FINDING);
             assertThat(fleet.rollout().state().status()).isEqualTo(PAUSED);
             assertThat(acceptable(fleet)).isEmpty();
+            assertThat(DataFlowNotes.hasCountedLoss(fleet.rollout())).isTrue();
             fleet.act(OperatorAction.RETRY_FAILED);
 
             assertThat(fleet.runUntilStopped().state().status()).isEqualTo(COMPLETED);
+            assertThat(DataFlowNotes.hasCountedLoss(fleet.rollout())).isFalse();
             assertThat(DataFlowNotes.findings(fleet.rollout()))
                     .isNotEmpty()
                     .noneMatch(CheckFinding::isOpen);
