@@ -76,7 +76,9 @@ final class UndoneValueInvariant implements Invariant {
                     .forEach(value -> undone.add(new FleetValue(fleet, value)));
         }
         if (!request.isAdvised()) {
-            undone.removeIf(each -> each.fleet() == fleet && target.has(each.value()));
+            Settings agreed =
+                    request.kind() == Request.Kind.RESUME ? world.followedSettings(fleet) : target;
+            undone.removeIf(each -> each.fleet() == fleet && agreed.has(each.value()));
         }
     }
 
