@@ -653,7 +653,8 @@ final class CommitActionsPgTest {
         run("push pay-production.queue=v1; wait 2");
         push(files ->
                 files.replaceAll((_, text) ->
-                        text.replace("percent: 100\n", "percent: 100\n      requireApproval: true\n")));
+                        text.replace(
+                                "percent: 100\n", "percent: 100\n      requireApproval: true\n")));
 
         String path = "/fleets/pay-production/revert-plan?expedite=";
         assertThat(world.leader().get(path + false).at("plan").at("delays").textsOrEmpty())

@@ -15,7 +15,8 @@ import java.util.Set;
  * after a pause, a commit that edits a part of a rolled-back change releases the rest. The rollback
  * of an undo or a pinned revision is no rollback of a commit, and holds nothing. A person who rolls
  * the undo itself back returns its hosts to what they had, and one who resumes a rollout agrees to
- * its values. One who brings a value back to staging agrees for production too, if the plan says so.
+ * its values. One who brings a value back to staging agrees for production too, if the plan says
+ * so.
  */
 final class RollbackInvariant implements Invariant {
     private final World world;

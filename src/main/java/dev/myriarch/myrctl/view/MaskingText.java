@@ -49,7 +49,8 @@ public final class MaskingText {
                         OutputText.plain(
                                 "masking %s: %s"
                                         .formatted(
-                                                ResponseFields.text(each, "kind").replace("lost", lost),
+                                                ResponseFields.text(each, "kind")
+                                                        .replace("lost", lost),
                                                 ResponseFields.text(each, "message"))))
                 .toList();
     }

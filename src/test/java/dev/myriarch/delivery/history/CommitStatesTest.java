@@ -115,8 +115,22 @@ final class CommitStatesTest {
         commit("first", Optional.empty());
         String revision = commit("second", Optional.empty()).sha();
 
-        NextStep open = choose(Code.ROLLOUT_PAUSED, "paused", revision, Fact.CONFIGURATION, Fact.FAILED_HOSTS, Fact.ACCEPTABLE_LOSS);
-        NextStep accepted = choose(Code.ROLLOUT_PAUSED, "paused", revision, Fact.CONFIGURATION, Fact.FAILED_HOSTS, Fact.ACCEPTED_LOSS);
+        NextStep open =
+                choose(
+                        Code.ROLLOUT_PAUSED,
+                        "paused",
+                        revision,
+                        Fact.CONFIGURATION,
+                        Fact.FAILED_HOSTS,
+                        Fact.ACCEPTABLE_LOSS);
+        NextStep accepted =
+                choose(
+                        Code.ROLLOUT_PAUSED,
+                        "paused",
+                        revision,
+                        Fact.CONFIGURATION,
+                        Fact.FAILED_HOSTS,
+                        Fact.ACCEPTED_LOSS);
 
         assertThat(kinds(open)).contains(NextAnswer.Kind.ACCEPT, NextAnswer.Kind.RESUME);
         assertThat(open.recommended().map(NextAnswer::kind)).contains(NextAnswer.Kind.UNDO);

@@ -181,7 +181,8 @@ final class RolloutQuestions {
         boolean hasFailedHosts = reason.has(Fact.FAILED_HOSTS);
         boolean hasFailedCheck = reason.has(Fact.FAILED_WAVE_CHECK);
         if (hasFailedHosts) {
-            answers.add(at.onRollout(Kind.RETRY, "try the failed hosts again").onlyIf(whenToRetry()));
+            answers.add(
+                    at.onRollout(Kind.RETRY, "try the failed hosts again").onlyIf(whenToRetry()));
         } else if (hasFailedCheck) {
             answers.add(
                     at.onRollout(Kind.RETRY, "run the wave's checks again")
@@ -260,7 +261,8 @@ final class RolloutQuestions {
         if (!reason.has(Fact.RETRYABLE_EXPORT)) {
             answers.add(
                     at.plain(Kind.MANUAL, "repair that; the failure ends when its check passes")
-                            .onlyIf("the cause is not in Git, such as a backend that rejects data"));
+                            .onlyIf(
+                                    "the cause is not in Git, such as a backend that rejects data"));
         }
         List<HistoryEntry> all = at.view().of(at.fleet()).entries();
         if (!entries.isEmpty() && !entries.contains(all.getLast())) {

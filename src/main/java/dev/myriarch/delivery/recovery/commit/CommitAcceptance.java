@@ -76,7 +76,9 @@ public record CommitAcceptance(
         List<FleetAction.StaysPaused> staysPaused =
                 paused.stream()
                         .filter(each -> !ActionRules.resumesOnAcceptance(each))
-                        .map(each -> new FleetAction.StaysPaused(each.id(), DataFlowNotes.hasCountedLoss(each)))
+                        .map(each ->
+                                new FleetAction.StaysPaused(
+                                        each.id(), DataFlowNotes.hasCountedLoss(each)))
                         .toList();
         var here = new FleetAction.Accept(fleet, pauses, marks, List.of(), staysPaused);
         if (here.findings().stream().noneMatch(AdvanceAcceptance::appliesTo)) {
