@@ -93,6 +93,10 @@ final class UnattendedInvariant implements Invariant {
                                 || editsUnfinishedRevert(commit, fleet.staging()),
                         fleet,
                         "an edit of a filter whose revert has not completed");
+                exemptIf(
+                        narrowsUnremovedMask(commit, fleet),
+                        fleet,
+                        "a narrower mask before the removal of the earlier one has completed");
                 exemptIf(endsAnalysis(commit, fleet), fleet, "a rename of staging");
                 exemptFleetIf(
                         fleet.isProduction() && cannotSoak(commit.tree(), fleet),
@@ -284,6 +288,15 @@ final class UnattendedInvariant implements Invariant {
                                 .distinct()
                                 .count()
                         == 3;
+    }
+
+    /** The commit declares nothing, because its parent has no mask. A host still loses a kind. */
+    private boolean narrowsUnremovedMask(GitBranch.Entry commit, FleetId fleet) {
+        Settings after = commit.tree().settings(fleet);
+        return fleet.hasSelfTelemetry()
+                && !sets(world.git.parent(commit), fleet, "mask")
+                && sets(commit, fleet, "mask")
+                && !after.masks().containsAll(completed.getOrDefault(fleet, Settings.NONE).masks());
     }
 
     /** The hosts report no counters of the source, so a soak confirms nothing of such an edit. */
