@@ -11,6 +11,7 @@ import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.dataflow.FlowSignal;
+import dev.myriarch.fleet.dataflow.LossCounter;
 import dev.myriarch.fleet.dataflow.MetricsReport;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -243,7 +244,12 @@ final class CollectorProcess {
             counts.put(
                     key(FlowComponentKind.PROCESSOR, route.processor(), route),
                     new ComponentFigures(filterIn[index], 0, filterOut[index], 0, 0, 0));
-            if (route.step().isPresent()) {
+            if (route.step().equals(Optional.of(LossCounter.TAIL_SAMPLING.type()))) {
+                // Like the real one, it counts what it loses, and not its input and output.
+                counts.put(
+                        LossCounter.TAIL_SAMPLING.key(),
+                        LossCounter.figures(filterOut[index], filterOut[index] - stepOut));
+            } else if (route.step().isPresent()) {
                 counts.put(
                         key(FlowComponentKind.PROCESSOR, route.step().get(), route),
                         new ComponentFigures(filterOut[index], 0, stepOut, 0, 0, 0));

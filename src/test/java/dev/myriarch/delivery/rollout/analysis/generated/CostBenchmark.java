@@ -84,7 +84,7 @@ final class CostBenchmark {
                 0,
                 agents,
                 1,
-                new Scenario.Policy(List.of(0, 10, 100), 120, Integer.MAX_VALUE),
+                new Scenario.Policy(Scenario.Policy.percents(0, 10, 100), 120, Integer.MAX_VALUE),
                 pipelines,
                 change,
                 Disturbances.NONE);

@@ -21,7 +21,7 @@ final class EverydayBenchmark {
      * @param arguments the number of rollouts, and the first seed
      */
     public static void main(String[] arguments) {
-        int rollouts = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 1_800;
+        int rollouts = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 1_100;
         long first = arguments.length > 1 ? Long.parseLong(arguments[1]) : 1_000_000;
         List<EverydayRollout> all =
                 LongStream.range(first, first + rollouts)
@@ -74,6 +74,32 @@ final class EverydayBenchmark {
                         + share(advised, each -> each.verdict() == Verdict.CORRECTED_ONCE));
         System.out.println(
                 "Known bad changes that stay stopped: " + share(bad, EverydayRollout::isRight));
+        List<EverydayRollout> visible = where(bad, each -> !each.kind().lacksSample());
+        System.out.println(
+                "The same, without those that a missing sample hides: "
+                        + share(visible, EverydayRollout::isRight));
+        System.out.println(
+                "The same, and before the last wave: "
+                        + share(
+                                visible,
+                                each ->
+                                        each.isRight()
+                                                && each.verdict() != Verdict.STOPPED_IN_LAST_WAVE));
+        System.out.println(
+                "The same, that complete as passed: "
+                        + share(visible, each -> each.verdict() == Verdict.PASSED));
+        System.out.println(
+                "Hidden ones that stay stopped, or name a harmed host: "
+                        + share(
+                                where(bad, each -> each.kind().lacksSample()),
+                                each -> each.isRight() || each.namesHarmedHost()));
+        List<EverydayRollout> harmless = where(all, each -> each.kind().group != Group.BAD);
+        System.out.println(
+                "Harmless changes that complete as inconclusive: "
+                        + share(harmless, each -> each.verdict() == Verdict.INCONCLUSIVE));
+        System.out.println(
+                "Harmless changes that name a host: "
+                        + share(harmless, each -> !each.namedHosts().isEmpty()));
     }
 
     private static String truth(Scenario scenario) {

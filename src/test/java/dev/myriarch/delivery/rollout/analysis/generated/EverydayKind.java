@@ -29,7 +29,19 @@ enum EverydayKind {
     /** A receiver cuts long lines in two, which adds a third to a half. */
     LINES_SPLIT(Group.BAD),
     /** A listener loses a third to a half of its senders. */
-    SENDERS_LOST(Group.BAD);
+    SENDERS_LOST(Group.BAD),
+    /**
+     * A filter also drops three quarters of the rest on two kinds of host, but not on the canary's.
+     */
+    CANARY_SPARED(Group.BAD),
+    /**
+     * An edited tail sampler loses a third to a half on the busiest host, and counts that itself.
+     */
+    SAMPLER_OVERFLOWS(Group.BAD),
+    /** A receiver reads 50 to 150% more, and the author does not run {@code add change}. */
+    UNDECLARED_RISE(Group.BAD),
+    /** A filter keeps 80% on the sampled host, and 40% on the first, where it drops a service. */
+    SERVICE_LOST_ON_ONE_HOST(Group.BAD);
 
     enum Group {
         /** Harmless, with an intended effect on volume. */
@@ -49,7 +61,20 @@ enum EverydayKind {
         return switch (this) {
             case FILTER_FOR_FEW_HOSTS -> DataMix.hasRareService(host);
             case FILTER_FOR_OTHER_HOSTS, SERVICE_LOST_ELSEWHERE -> !DataMix.hasRareService(host);
+            case SERVICE_LOST_ON_ONE_HOST -> !hidesHarmOn(host);
             default -> true;
         };
+    }
+
+    /**
+     * Whether the host loses a service, which only a sample of that host would show for certain.
+     */
+    boolean hidesHarmOn(int host) {
+        return (this == SERVICE_LOST_ELSEWHERE && DataMix.hasRareService(host))
+                || (this == SERVICE_LOST_ON_ONE_HOST && host == 0);
+    }
+
+    boolean lacksSample() {
+        return this == SERVICE_LOST_ELSEWHERE || this == SERVICE_LOST_ON_ONE_HOST;
     }
 }

@@ -13,10 +13,16 @@ import java.util.Optional;
  * follows the advice of its findings, and nobody acts on a bad one.
  *
  * @param isAsked {@code add change} had a question for the author before the merge
+ * @param namedHosts those that the verdict names as far from the others
  * @param log the declarations and findings, in order
  */
 record EverydayRollout(
-        EverydayKind kind, Scenario scenario, Verdict verdict, boolean isAsked, List<String> log) {
+        EverydayKind kind,
+        Scenario scenario,
+        Verdict verdict,
+        boolean isAsked,
+        List<Integer> namedHosts,
+        List<String> log) {
     /** From a pause to the commit that follows its advice. */
     private static final Duration REACTION = Duration.ofMinutes(5);
 
@@ -25,18 +31,19 @@ record EverydayRollout(
 
     enum Verdict {
         PASSED,
-        /** Completed without a pause, and names what it could not show. */
-        PASSED_WITH_DOUBT,
+        /** Completed without a pause, and with an unproven part. */
+        INCONCLUSIVE,
         /** Paused, and went on without anyone's action. */
         RESUMED,
         CORRECTED_ONCE,
         /** Needed further corrections, or stayed paused after one. */
         ADVICE_NOT_ENOUGH,
-        /** Stays stopped without advice; a bad change, by a finding that is not about volume. */
+        /** Stays stopped without advice; a bad change, by a finding that is not about items. */
         STOPPED_OTHERWISE,
         NOT_MERGED,
         STOPPED_AT_CANARY,
-        STOPPED_LATER
+        STOPPED_LATER,
+        STOPPED_IN_LAST_WAVE
     }
 
     static EverydayRollout run(long seed) {
@@ -56,7 +63,13 @@ record EverydayRollout(
                 kind.group != EverydayKind.Group.BAD
                         ? followAdvice(rollout, proposal.file(), log)
                         : proposal.showsFault() ? Verdict.NOT_MERGED : leaveAlone(rollout, log);
-        return new EverydayRollout(kind, scenario, verdict, proposal.isAsked(), List.copyOf(log));
+        return new EverydayRollout(
+                kind,
+                scenario,
+                verdict,
+                proposal.isAsked(),
+                rollout.namedHosts(),
+                List.copyOf(log));
     }
 
     private static Verdict followAdvice(
@@ -100,24 +113,31 @@ record EverydayRollout(
             return passed(rollout);
         }
         log.addAll(rollout.findings());
-        if (!rollout.hasVolumeFinding()) {
+        if (!rollout.hasFindingAboutItems()) {
             return Verdict.STOPPED_OTHERWISE;
         }
         if (rollout.awaitEndOfPause(LASTING_PAUSE).isPresent()) {
             return Verdict.RESUMED;
         }
-        return result.wave() == 0 ? Verdict.STOPPED_AT_CANARY : Verdict.STOPPED_LATER;
+        if (result.wave() == 0) {
+            return Verdict.STOPPED_AT_CANARY;
+        }
+        return rollout.isInLastWave() ? Verdict.STOPPED_IN_LAST_WAVE : Verdict.STOPPED_LATER;
     }
 
     private static Verdict passed(GeneratedRollout rollout) {
-        return rollout.hasDoubt() ? Verdict.PASSED_WITH_DOUBT : Verdict.PASSED;
+        return rollout.hasDoubt() ? Verdict.INCONCLUSIVE : Verdict.PASSED;
+    }
+
+    boolean namesHarmedHost() {
+        return namedHosts.stream().anyMatch(kind::hidesHarmOn);
     }
 
     /** A harmless change completed without a pause, or a bad one stays stopped. */
     boolean isRight() {
         return switch (verdict) {
-            case PASSED, PASSED_WITH_DOUBT -> kind.group != EverydayKind.Group.BAD;
-            case NOT_MERGED, STOPPED_AT_CANARY, STOPPED_LATER -> true;
+            case PASSED, INCONCLUSIVE -> kind.group != EverydayKind.Group.BAD;
+            case NOT_MERGED, STOPPED_AT_CANARY, STOPPED_LATER, STOPPED_IN_LAST_WAVE -> true;
             case RESUMED, CORRECTED_ONCE, ADVICE_NOT_ENOUGH, STOPPED_OTHERWISE -> false;
         };
     }

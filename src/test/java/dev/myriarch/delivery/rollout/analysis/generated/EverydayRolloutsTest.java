@@ -35,6 +35,22 @@ final class EverydayRolloutsTest {
     }
 
     @Test
+    void aFleetOfThreeGetsThreeWaves() {
+        assertThat(Scenario.Policy.INIT.waveSizes().apply(3)).containsExactly(1, 1, 1);
+    }
+
+    @Test
+    void aLossThatTheSamplerCountsStopsTheRollout() {
+        assertThat(rollouts(EverydayKind.SAMPLER_OVERFLOWS, 4)).allMatch(EverydayRollout::isRight);
+    }
+
+    @Test
+    void aServiceThatOneHostLosesInsideTheRangeNamesThatHost() {
+        assertThat(rollouts(EverydayKind.SERVICE_LOST_ON_ONE_HOST, 4))
+                .allMatch(EverydayRollout::namesHarmedHost);
+    }
+
+    @Test
     void theAdviceEndsThePauseForAMissingOrWrongDeclaration() {
         Scenario scenario =
                 EverydayScenario.of(
@@ -77,10 +93,11 @@ final class EverydayRolloutsTest {
     }
 
     private static List<EverydayRollout> rollouts(EverydayKind kind) {
-        return seeds(kind)
-                .limit(ROLLOUTS)
-                .mapToObj(seed -> EverydayRollout.run(seed, kind))
-                .toList();
+        return rollouts(kind, ROLLOUTS);
+    }
+
+    private static List<EverydayRollout> rollouts(EverydayKind kind, int count) {
+        return seeds(kind).limit(count).mapToObj(seed -> EverydayRollout.run(seed, kind)).toList();
     }
 
     private static LongStream seeds(EverydayKind kind) {

@@ -3,9 +3,14 @@ package dev.myriarch.delivery.rollout.analysis.generated;
 import dev.myriarch.delivery.rollout.analysis.generated.Pipelines.Route;
 import dev.myriarch.delivery.rollout.analysis.generated.Pipelines.Source;
 import dev.myriarch.delivery.rollout.analysis.generated.Selection.Rule;
+import dev.myriarch.fleet.dataflow.FlowSignal;
+import dev.myriarch.fleet.dataflow.LossCounter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,10 +36,14 @@ final class EverydayScenario {
         this.seed = seed;
         draws = new Draws(seed);
         mix = DataMix.draw(draws);
-        String type = kind == EverydayKind.SENDERS_LOST ? "otlp" : "file_log";
+        boolean needsTraces = kind == EverydayKind.SAMPLER_OVERFLOWS;
+        String type = kind == EverydayKind.SENDERS_LOST || needsTraces ? "otlp" : "file_log";
         Pipelines drawn =
                 Stream.generate(() -> Pipelines.draw(draws))
                         .filter(each -> each.sources().getFirst().id().startsWith(type))
+                        .filter(each ->
+                                !needsTraces
+                                        || each.routes().getFirst().signal() == FlowSignal.TRACES)
                         .findFirst()
                         .orElseThrow();
         Source first = drawn.sources().getFirst();
@@ -100,7 +109,70 @@ final class EverydayScenario {
                             base.touching(source.id()),
                             source,
                             new Selection(mix, true, Rule.ALL, (_, _) -> 1 - third));
+            case CANARY_SPARED -> sparingCanary(newFilter(DROPS_MATCHING));
+            case SAMPLER_OVERFLOWS -> onBusiestHost(editedTailSampler(), 1 - third);
+            case UNDECLARED_RISE -> {
+                double factor = draws.between(1.5, 2.5);
+                yield editedReceiver(Rule.ALL, ONE_FILE + ", max_log_size: 64", (_, _) -> factor);
+            }
+            case SERVICE_LOST_ON_ONE_HOST ->
+                    harming(newFilter((_, _) -> 0.8), host -> kind.hidesHarmOn(host) ? 0.5 : 1);
         };
+    }
+
+    /** Every third host is of the canary's kind. */
+    private static Scenario sparingCanary(Scenario harmless) {
+        int canary =
+                GeneratedHost.number(new GeneratedFleet(harmless).targets().getFirst().agent());
+        return harming(harmless, host -> host % 3 == canary % 3 ? 1 : 0.25);
+    }
+
+    private Scenario onBusiestHost(Scenario harmless, double remaining) {
+        var fleet = new GeneratedFleet(harmless);
+        int busiest =
+                IntStream.range(0, harmless.agents())
+                        .boxed()
+                        .max(Comparator.comparingDouble(host -> fleet.weight(host, source)))
+                        .orElseThrow();
+        return harming(harmless, host -> host == busiest ? remaining : 1);
+    }
+
+    private static Scenario harming(Scenario harmless, IntToDoubleFunction harm) {
+        Change change = harmless.change();
+        return new Scenario(
+                harmless.seed(),
+                harmless.agents(),
+                harmless.skew(),
+                harmless.policy(),
+                harmless.before(),
+                new Change(
+                        change.kind(),
+                        change.after(),
+                        change.isVersion(),
+                        change.source(),
+                        change.exporter(),
+                        change.size(),
+                        change.delay(),
+                        change.selection()
+                                .map(each ->
+                                        new Selection(
+                                                each.mix(),
+                                                each.isAtReceiver(),
+                                                each.before(),
+                                                each.after(),
+                                                harm))),
+                harmless.disturbances());
+    }
+
+    private Scenario editedTailSampler() {
+        String id = LossCounter.TAIL_SAMPLING.type();
+        String settings =
+                "decision_wait: 2s, policies: [{name: all, type: always_sample}], num_traces: ";
+        return scenario(
+                withStep(id, settings + 50_000),
+                withStep(id, settings + 200),
+                source,
+                new Selection(mix, false, Rule.ALL, Rule.ALL));
     }
 
     private Scenario newFilter(Rule rule) {

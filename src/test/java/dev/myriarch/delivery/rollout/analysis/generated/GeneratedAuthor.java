@@ -37,13 +37,15 @@ final class GeneratedAuthor {
     record Proposal(String file, boolean isAsked, boolean showsFault) {}
 
     static Proposal propose(EverydayKind kind, Scenario scenario, GeneratedFleet fleet) {
-        if (kind == EverydayKind.UNDECLARED_FALL) {
+        if (kind == EverydayKind.UNDECLARED_FALL || kind == EverydayKind.UNDECLARED_RISE) {
             return new Proposal("", false, false);
         }
         DeclarationPlanner planner = planner(scenario);
         Selection selection = scenario.change().selection().orElseThrow();
         List<Drop> losses = List.of();
-        if (!selection.isAtReceiver() && kind != EverydayKind.NEW_SAMPLER) {
+        if (!selection.isAtReceiver()
+                && kind != EverydayKind.NEW_SAMPLER
+                && kind != EverydayKind.SAMPLER_OVERFLOWS) {
             int host = sampledHost(kind, scenario, fleet);
             Selection sampled =
                     kind == EverydayKind.FILTER_WIDENED_LATER

@@ -67,7 +67,7 @@ final class GeneratedFleet implements AnalysisSource {
         assignWaves();
     }
 
-    /** As the planner does: by the rank of {@link CanaryChoice}, and at least one agent a wave. */
+    /** As the planner does: by the rank of {@link CanaryChoice}. */
     private void assignWaves() {
         SequencedMap<AgentId, Configs> sample = new LinkedHashMap<>();
         hosts.keySet().stream()
@@ -82,12 +82,11 @@ final class GeneratedFleet implements AnalysisSource {
         List<AgentId> ranked =
                 hosts.keySet().stream().sorted(Comparator.comparingInt(choice::rank)).toList();
         int wave = 0;
-        for (int percent : scenario.policy().percents()) {
-            int end = Math.max(targets.size() + 1, Math.ceilDiv(percent * ranked.size(), 100));
-            for (AgentId agent : ranked.subList(targets.size(), Math.min(end, ranked.size()))) {
+        for (int size : scenario.policy().waveSizes().apply(ranked.size())) {
+            for (AgentId agent : ranked.subList(targets.size(), targets.size() + size)) {
                 RolloutTarget.State state =
                         state(TargetStatus.PENDING, Optional.empty(), Optional.empty());
-                String host = "host-" + agent.uuid().getLeastSignificantBits();
+                String host = GeneratedHost.name(GeneratedHost.number(agent));
                 targets.put(
                         agent,
                         new AnalyzedTarget(

@@ -53,6 +53,14 @@ final class GeneratedHost {
         return new AgentId(new UUID(0, number));
     }
 
+    static int number(AgentId agent) {
+        return (int) agent.uuid().getLeastSignificantBits();
+    }
+
+    static String name(int number) {
+        return "host-" + number;
+    }
+
     /** Sends the reports that are due until this time. */
     void runUntil(double time) {
         while (Math.min(nextReport, nextRestart) <= time) {

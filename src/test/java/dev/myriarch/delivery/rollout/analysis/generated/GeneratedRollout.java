@@ -6,6 +6,7 @@ import dev.myriarch.delivery.rollout.analysis.RoundInput;
 import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.RoundResult;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
@@ -18,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Runs one scenario through the real {@link Analyzer}. It stands in for the engine: it starts the
@@ -114,17 +116,33 @@ final class GeneratedRollout {
         return analysis.findings().stream().map(CheckFinding::text).toList();
     }
 
-    boolean hasVolumeFinding() {
+    boolean hasFindingAboutItems() {
         return analysis.findings().stream()
                 .map(each -> each.subject().code())
                 .anyMatch(code ->
-                        ChangeKind.SOURCE_FALLS.isFoundBy(code)
+                        code == FindingCode.ITEMS_LOST
+                                || ChangeKind.SOURCE_FALLS.isFoundBy(code)
                                 || ChangeKind.SOURCE_MULTIPLIES.isFoundBy(code));
     }
 
     boolean hasDoubt() {
-        return !analysis.unproven().isEmpty()
-                || analysis.notChecked().stream().anyMatch(each -> each.contains("too noisy"));
+        return !analysis.doubts().isEmpty();
+    }
+
+    /** The hosts that the verdict names as far from the others. */
+    List<Integer> namedHosts() {
+        return IntStream.range(0, scenario.agents())
+                .filter(host ->
+                        analysis.notChecked().stream()
+                                .anyMatch(each ->
+                                        (each + ",")
+                                                .contains(" on " + GeneratedHost.name(host) + ",")))
+                .boxed()
+                .toList();
+    }
+
+    boolean isInLastWave() {
+        return fleet.targets().getLast().wave() == wave;
     }
 
     /**

@@ -117,7 +117,7 @@ final class GeneratedRolloutsTest {
                         drawn.seed(),
                         4,
                         0,
-                        new Scenario.Policy(List.of(0, 100), 120, 50),
+                        new Scenario.Policy(Scenario.Policy.percents(0, 100), 120, 50),
                         drawn.before(),
                         drawn.change(),
                         disturbances);

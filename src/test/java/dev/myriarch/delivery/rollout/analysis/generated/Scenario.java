@@ -1,9 +1,12 @@
 package dev.myriarch.delivery.rollout.analysis.generated;
 
+import dev.myriarch.delivery.rollout.plan.PlannedWaves;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.testing.InitPolicy;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -26,23 +29,43 @@ record Scenario(
     private static final int MAX_AGENTS = 200;
 
     /**
-     * @param percents of the fleet that has the change after each wave; 0 for one agent
+     * @param waveSizes for a fleet of so many agents
      */
-    record Policy(List<Integer> percents, int bakeSeconds, int maxConcurrent) {
+    record Policy(IntFunction<List<Integer>> waveSizes, int bakeSeconds, int maxConcurrent) {
         static final RolloutPolicy INIT_FILE = InitPolicy.parsed();
         static final Policy INIT =
                 new Policy(
-                        INIT_FILE.waves().stream().map(each -> each.percent().orElse(0)).toList(),
+                        agents -> PlannedWaves.sizes(INIT_FILE.waves(), agents),
                         (int) INIT_FILE.timing().healthWait().toSeconds(),
                         INIT_FILE.maxConcurrent());
 
         /** The built-in policy, that of {@code myrctl init}, and two others. */
         static final List<Policy> ALL =
                 List.of(
-                        new Policy(List.of(100), 60, 50),
+                        new Policy(percents(100), 60, 50),
                         INIT,
-                        new Policy(List.of(0, 100), 60, Integer.MAX_VALUE),
-                        new Policy(List.of(5, 25, 100), 300, Integer.MAX_VALUE));
+                        new Policy(percents(0, 100), 60, Integer.MAX_VALUE),
+                        new Policy(percents(5, 25, 100), 300, Integer.MAX_VALUE));
+
+        /**
+         * The share of the fleet that has the change after each wave, with at least one agent a
+         * wave.
+         */
+        static IntFunction<List<Integer>> percents(int... percents) {
+            return agents -> {
+                List<Integer> sizes = new ArrayList<>();
+                int assigned = 0;
+                for (int percent : percents) {
+                    int end =
+                            Math.min(
+                                    agents,
+                                    Math.max(assigned + 1, Math.ceilDiv(percent * agents, 100)));
+                    sizes.add(end - assigned);
+                    assigned = end;
+                }
+                return sizes;
+            };
+        }
     }
 
     static Scenario of(long seed) {

@@ -1,11 +1,18 @@
 package dev.myriarch.delivery.rollout.analysis.generated;
 
+import java.util.function.IntToDoubleFunction;
+
 /**
  * A component whose effect depends on a host's data, and what it does before and after a change.
  *
  * @param isAtReceiver it is the change's source; otherwise the step in that source's pipeline
+ * @param harm by host, the share of its output that remains after a fault which spares other hosts
  */
-record Selection(DataMix mix, boolean isAtReceiver, Rule before, Rule after) {
+record Selection(
+        DataMix mix, boolean isAtReceiver, Rule before, Rule after, IntToDoubleFunction harm) {
+    Selection(DataMix mix, boolean isAtReceiver, Rule before, Rule after) {
+        this(mix, isAtReceiver, before, after, _ -> 1);
+    }
 
     /** The items that come out for each one that goes in. */
     interface Rule {
@@ -16,10 +23,12 @@ record Selection(DataMix mix, boolean isAtReceiver, Rule before, Rule after) {
 
     double factor(boolean isChanged, int host, Pipelines.Source source, double from, double to) {
         Rule rule = isChanged ? after : before;
-        return rule.equals(Rule.ALL)
-                ? 1
-                : mix.parts(host, source, from, to).stream()
-                        .mapToDouble(each -> each.share() * rule.factor(source, each))
-                        .sum();
+        double share =
+                rule.equals(Rule.ALL)
+                        ? 1
+                        : mix.parts(host, source, from, to).stream()
+                                .mapToDouble(each -> each.share() * rule.factor(source, each))
+                                .sum();
+        return isChanged ? share * harm.applyAsDouble(host) : share;
     }
 }
