@@ -45,9 +45,23 @@ final class EverydayRolloutsTest {
     }
 
     @Test
-    void aServiceThatOneHostLosesInsideTheRangeNamesThatHost() {
-        assertThat(rollouts(EverydayKind.SERVICE_LOST_ON_ONE_HOST, 4))
-                .allMatch(EverydayRollout::namesHarmedHost);
+    void aHostThatLosesAServiceIsNamedByTheNoteOrByAFinding() {
+        EverydayKind kind = EverydayKind.SERVICE_LOST_ON_ONE_HOST;
+        int completed = 0;
+        for (long seed : seeds(kind).limit(4).toArray()) {
+            Scenario scenario = EverydayScenario.of(seed, kind);
+            var rollout = new GeneratedRollout(scenario);
+            rollout.underInitPolicy(GeneratedAuthor.propose(kind, scenario, rollout.fleet()).file());
+
+            // The host's factor of 0.4 is so near the end of the range that it can fall below it.
+            boolean isCompleted = rollout.run(Duration.ZERO).end() == End.COMPLETED;
+
+            assertThat(isCompleted ? rollout.namedHosts() : rollout.affectedHosts())
+                    .as("seed %d", seed)
+                    .containsExactly(0);
+            completed += isCompleted ? 1 : 0;
+        }
+        assertThat(completed).as("rollouts that need the note").isPositive();
     }
 
     @Test

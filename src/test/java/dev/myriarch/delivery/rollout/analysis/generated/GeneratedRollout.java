@@ -141,6 +141,14 @@ final class GeneratedRollout {
                 .toList();
     }
 
+    /** The hosts that the present findings are about. */
+    List<Integer> affectedHosts() {
+        return analysis.findings().stream()
+                .flatMap(each -> each.extent().affected().stream())
+                .map(GeneratedHost::number)
+                .toList();
+    }
+
     boolean isInLastWave() {
         return fleet.targets().getLast().wave() == wave;
     }
