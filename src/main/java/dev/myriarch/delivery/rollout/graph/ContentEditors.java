@@ -15,6 +15,9 @@ final class ContentEditors {
     private static final Set<String> NEUTRAL =
             Set.of("batch", "queue_batch", "memory_limiter", "forward");
 
+    /** What a component does, whatever its name. */
+    private record Definition(String type, Value settings) {}
+
     private ContentEditors() {}
 
     static List<ComponentRef> of(Topology before, Topology after) {
@@ -23,8 +26,8 @@ final class ContentEditors {
             List<ComponentRef> next = steps(pipeline);
             List<ComponentRef> old =
                     before.pipeline(pipeline.name()).map(ContentEditors::steps).orElse(List.of());
-            List<List<?>> earlier = definitions(before, old);
-            List<List<?>> later = definitions(after, next);
+            List<Definition> earlier = definitions(before, old);
+            List<Definition> later = definitions(after, next);
             List<ComponentRef> differing =
                     Stream.concat(
                                     old.stream()
@@ -55,12 +58,12 @@ final class ContentEditors {
                 .toList();
     }
 
-    private static List<List<?>> definitions(Topology config, List<ComponentRef> components) {
-        return components.stream().<List<?>>map(each -> definition(config, each)).toList();
+    private static List<Definition> definitions(Topology config, List<ComponentRef> components) {
+        return components.stream().map(each -> definition(config, each)).toList();
     }
 
-    private static List<?> definition(Topology config, ComponentRef component) {
-        return List.of(Topology.presentType(component), config.settings(component));
+    private static Definition definition(Topology config, ComponentRef component) {
+        return new Definition(Topology.presentType(component), config.settings(component));
     }
 
     private static Map<String, Value> parsing(Topology config, ComponentRef receiver) {

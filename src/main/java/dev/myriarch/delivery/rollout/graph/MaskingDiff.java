@@ -43,7 +43,13 @@ public record MaskingDiff(List<MaskingChange> changes, boolean isComplete) {
 
     static MaskingDiff of(Topology before, Topology after, Optional<PathComparison> paths) {
         List<MaskingChange> changes = new ArrayList<>();
-        Set<List<?>> compared = new HashSet<>();
+        record Pair(
+                FlowSignal signal,
+                List<ComponentRef> old,
+                List<ComponentRef> next,
+                boolean hasOld) {}
+
+        Set<Pair> compared = new HashSet<>();
         for (PathComparison.Match match :
                 paths.map(PathComparison::matches).orElseGet(() -> byName(before, after))) {
             for (FlowSignal signal : FlowSignal.values()) {
@@ -53,7 +59,7 @@ public record MaskingDiff(List<MaskingChange> changes, boolean isComplete) {
                                 .map(each -> processors(each, signal))
                                 .orElseGet(() -> processors(before, signal));
                 List<ComponentRef> next = processors(match.next(), signal);
-                if (compared.add(List.of(signal, old, next, match.old().isPresent()))) {
+                if (compared.add(new Pair(signal, old, next, match.old().isPresent()))) {
                     new Path(before, after, signal, old, next)
                             .changes()
                             .filter(each -> match.old().isPresent() || each.kind() == Kind.GAINED)

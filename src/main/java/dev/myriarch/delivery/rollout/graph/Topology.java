@@ -126,18 +126,26 @@ public final class Topology {
      * removing sources.
      */
     public static boolean keepsPathTo(Set<ComponentSignal> exporters, byte[] before, byte[] after) {
-        Set<List<?>> path = of(after).pathTo(exporters);
+        Set<PathMember> path = of(after).pathTo(exporters);
         return !path.isEmpty() && of(before).pathTo(exporters).containsAll(path);
     }
 
-    private Set<List<?>> pathTo(Set<ComponentSignal> exporters) {
-        Set<List<?>> path = new HashSet<>();
+    /** A component in one pipeline, with all that decides what it does there. */
+    private record PathMember(
+            String pipeline,
+            List<ComponentRef> processors,
+            ComponentRef component,
+            Value settings,
+            List<Value> extensionSettings) {}
+
+    private Set<PathMember> pathTo(Set<ComponentSignal> exporters) {
+        Set<PathMember> path = new HashSet<>();
         for (Pipeline pipeline : upstream(exporters)) {
             for (ComponentRef member : pipeline.members()) {
                 if (member.kind() != FlowComponentKind.EXPORTER
                         || exporters.contains(new ComponentSignal(member, pipeline.signal()))) {
                     path.add(
-                            List.of(
+                            new PathMember(
                                     pipeline.name(),
                                     pipeline.processors(),
                                     member,
