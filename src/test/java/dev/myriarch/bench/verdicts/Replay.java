@@ -33,6 +33,7 @@ final class Replay {
 
     private final Case change;
     private final CaseRecording recording;
+    private final DataFlowRules rules;
     private final SettableClock clock;
     private final ReplayedFleet fleet;
     private final ReportDecoder decoder;
@@ -47,9 +48,10 @@ final class Replay {
      */
     record Verdict(boolean isCompleted, int released, String findings) {}
 
-    Replay(Case change, CaseRecording recording) {
+    Replay(Case change, CaseRecording recording, DataFlowRules rules) {
         this.change = change;
         this.recording = recording;
+        this.rules = rules;
         reports = new ArrayDeque<>(recording.reports());
         clock = new SettableClock(recording.reports().getFirst().at());
         fleet = new ReplayedFleet(recording.rollout(), clock);
@@ -121,7 +123,7 @@ final class Replay {
                 change.has("package") ? RoundInput.Mode.WAVES_ONLY : RoundInput.Mode.ONE_FIRST;
         RoundInput.Settings settings =
                 new RoundInput.Settings(
-                        DataFlowRules.DEFAULT,
+                        rules,
                         Case.REPORT_INTERVAL,
                         change.bakeTime(),
                         isCompleted ? RoundInput.Mode.WATCH : order);
