@@ -8,9 +8,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckResult;
+import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.fleet.dataflow.FlowFigures;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
+import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -20,13 +26,22 @@ final class JointJudgementTest {
 
     @Test
     void aRiseThatTwoHostsShowTogetherPausesBeforeTheThirdChanges() {
+        assertFindingsOfSumsComeInTime(Waves::new, 1.5);
+    }
+
+    @Test
+    void aSumOutsideTheDeclaredRangePausesBeforeTheThirdHostChanges() {
+        assertFindingsOfSumsComeInTime(() -> Waves.declaring(Bounds.FEWER), 1.5);
+    }
+
+    private static void assertFindingsOfSumsComeInTime(Supplier<Waves> newWaves, double factor) {
         int inSum = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
-            var waves = new Waves();
-            if (!waves.next(noisy(2L * seed, 1.5)).pausing().isEmpty()) {
+            Waves waves = newWaves.get();
+            if (!waves.next(noisy(2L * seed, factor)).pausing().isEmpty()) {
                 continue;
             }
-            Analysis atEnd = waves.next(noisy(2L * seed + 1, 1.5));
+            Analysis atEnd = waves.next(noisy(2L * seed + 1, factor));
 
             for (int round = 0; round < 8 && atEnd.pausing().isEmpty(); round++) {
                 assertThat(hasFindingOfSum(waves.round()))
@@ -35,7 +50,7 @@ final class JointJudgementTest {
             }
             inSum += hasFindingOfSum(atEnd) ? 1 : 0;
         }
-        assertThat(inSum).as("rises that only the sum shows").isGreaterThanOrEqualTo(5);
+        assertThat(inSum).as("steps that only the sum shows").isGreaterThanOrEqualTo(5);
     }
 
     @Test
@@ -98,6 +113,14 @@ final class JointJudgementTest {
         private final WrittenFleet fleet = new WrittenFleet();
         private int reports = BASELINE;
         private int wave = -1;
+
+        static Waves declaring(Bounds bounds) {
+            var waves = new Waves();
+            waves.fleet.expectations =
+                    Expectations.of(
+                            List.of(DeclaredEffect.of(EffectLab.APP, Optional.empty(), bounds)));
+            return waves;
+        }
 
         /** Changes a further host, and returns at the end of its wave or at a pause. */
         Analysis next(IntFunction<FlowFigures> figures) {
