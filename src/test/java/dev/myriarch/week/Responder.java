@@ -90,7 +90,7 @@ final class Responder {
         FleetId fleet = answer.fleet();
         boolean isDown = world.online(fleet).stream().anyMatch(world::hasOutage);
         return switch (answer.kind()) {
-            case "undo" -> isBad(world.git.find(answer.commit()), fleet);
+            case "undo" -> isStillBad(world.git.find(answer.commit()), fleet);
             case "git_revert" ->
                     answer.advice().commits(world.git).stream()
                             .allMatch(each -> isBad(each, fleet));
@@ -110,6 +110,18 @@ final class Responder {
         return Stream.of(fleet, fleet.staging())
                 .flatMap(each -> world.git.added(commit, each).stream())
                 .anyMatch(Fault::isFaulty);
+    }
+
+    /** False once neither Git nor a host has a fault of the commit. */
+    private boolean isStillBad(GitBranch.Entry commit, FleetId fleet) {
+        return Stream.of(fleet, fleet.staging())
+                .anyMatch(each ->
+                        Stream.concat(
+                                        Stream.of(
+                                                world.declared(each), world.followedSettings(each)),
+                                        world.online(each).stream().map(Host::runs))
+                                .flatMap(settings -> settings.faulty().stream())
+                                .anyMatch(world.git.added(commit, each)::contains));
     }
 
     private boolean isFine(String revision, FleetId fleet) {

@@ -89,6 +89,11 @@ final class UnattendedInvariant implements Invariant {
                         fleet,
                         "a revert with an effect, to an edit that never completed");
                 exemptFleetIf(
+                        revertsSupersededEdit(commit, fleet)
+                                || revertsSupersededEdit(commit, fleet.staging()),
+                        fleet,
+                        "a revert with an effect, of an edit that is still rolling out with later commits");
+                exemptFleetIf(
                         editsUnfinishedRevert(commit, fleet)
                                 || editsUnfinishedRevert(commit, fleet.staging()),
                         fleet,
@@ -161,6 +166,17 @@ final class UnattendedInvariant implements Invariant {
                                 ran.keysThatDifferFrom(restored).stream()
                                         .anyMatch(changedKeys(parent, commit, fleet)::contains))
                         .isPresent();
+    }
+
+    /** The hosts keep the later commits, so they return to no revision that they have run. */
+    private boolean revertsSupersededEdit(GitBranch.Entry commit, FleetId fleet) {
+        GitBranch.Entry parent = world.git.parent(commit);
+        Settings ran = completed.getOrDefault(fleet, Settings.NONE);
+        return fleet.hasSelfTelemetry()
+                && !Declarations.cover(commit.tree(), parent, fleet)
+                && world.git.revertedBy(commit).filter(each -> !each.equals(parent)).isPresent()
+                && ran.keysThatDifferFrom(parent.tree().settings(fleet)).stream()
+                        .anyMatch(changedKeys(parent, commit, fleet)::contains);
     }
 
     /** One rollout then brings both, which is no undo and has no declaration of the volume. */

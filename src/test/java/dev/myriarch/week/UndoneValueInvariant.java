@@ -82,7 +82,10 @@ final class UndoneValueInvariant implements Invariant {
         }
     }
 
-    /** The operator has answered truthfully, so no undone fault may return. */
+    /**
+     * The operator has answered truthfully, so no undone fault may return. One that a commit brings
+     * back is no longer undone; invariant 13 judges that.
+     */
     @Override
     public void check(World.Delivery delivery) {
         FleetId fleet = delivery.host().fleet;
@@ -93,6 +96,10 @@ final class UndoneValueInvariant implements Invariant {
                             .filter(value -> !delivery.before().has(value))
                             .toList(),
                     "following the next step");
+        } else {
+            delivery.offered()
+                    .valuesNotIn(delivery.before())
+                    .forEach(value -> undone.remove(new FleetValue(fleet, value)));
         }
     }
 
