@@ -20,7 +20,7 @@ export function stageStatus(state: CommitStage['state']): StatusWord {
     case 'regression':
       return { tone: 'failed', word: 'Regression' };
     case 'reverted':
-      return { tone: 'offline', word: 'Reverted' };
+      return { tone: 'offline', word: 'Undone' };
     default:
       return rolloutStatus(state);
   }

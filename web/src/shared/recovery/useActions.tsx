@@ -6,9 +6,9 @@ import { Button } from '../ui/Button';
 import { AcceptFailuresDialog } from './AcceptFailuresDialog';
 import { ACTION_LABELS, type Action } from './action';
 import { CommitDialog } from './CommitDialog';
-import { RevertDialog } from './RevertDialog';
 import { RollbackDialog } from './RollbackDialog';
 import { SkipSoakDialog } from './SkipSoakDialog';
+import { UndoToRevisionDialog } from './UndoToRevisionDialog';
 import { UnpinDialog } from './UnpinDialog';
 
 /**
@@ -45,7 +45,9 @@ function dialogOf(action: Action, onClose: () => void) {
     case 'rollback':
       return <RollbackDialog id={action.rolloutId} onClose={onClose} />;
     case 'revert':
-      return <RevertDialog name={action.fleet} initial={action.revision} onClose={onClose} />;
+      return (
+        <UndoToRevisionDialog name={action.fleet} initial={action.revision} onClose={onClose} />
+      );
     case 'skip_soak':
       return <SkipSoakDialog name={action.fleet} waiting={action.waiting} onClose={onClose} />;
     case 'unpin':

@@ -129,7 +129,7 @@ public final class RolloutReasons {
                                         FleetReasons.revert(
                                                 rollout.change().fleet(),
                                                 rollout.change().to(),
-                                                "revert fleet %s again"))
+                                                "repeat the undo in fleet %s"))
                                 : List.of(undo, FleetReasons.FIX));
     }
 

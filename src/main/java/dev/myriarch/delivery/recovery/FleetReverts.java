@@ -147,7 +147,7 @@ public final class FleetReverts {
         }
         if (diff.leftOut() > 0) {
             return Optional.of(
-                    "a revert to %s changes no agent, because it leaves out %s with another fleet's configuration; to undo a move, move the hosts back in Git"
+                    "an undo to %s changes no agent, because it leaves out %s with another fleet's configuration; to undo a move, move the hosts back in Git"
                             .formatted(name, Plural.of(diff.leftOut(), "agent")));
         }
         return diff.agents() == 0

@@ -74,7 +74,7 @@ public record RevertTargets(String fleet, List<EarlierRevision> earlier, Optiona
                         .collect(Collectors.joining(", "));
         throw new MyriarchException(
                 ErrorCode.PRECONDITION_FAILED,
-                "%s %s that fleet %s can be reverted to; %s"
+                "%s %s that fleet %s can return to; %s"
                         .formatted(
                                 Quote.of(name),
                                 found.isEmpty() ? "is not a revision" : "matches several revisions",

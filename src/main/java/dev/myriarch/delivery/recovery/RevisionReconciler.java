@@ -389,7 +389,7 @@ public final class RevisionReconciler {
         }
         failedFix.ifPresent(fix -> judged.put(pin.id(), fix));
         boolean exists = active.fleet(pin.fleet()).isPresent();
-        String why = exists ? "no longer has the reverted change" : "deletes the fleet";
+        String why = exists ? "no longer has the undone change" : "deletes the fleet";
         Pin checked = pin.checked(active.revision(), List.of());
         return pin.holds()
                 ? context.update(pin, released(active, pin), List.of(unpinned(active, pin, why)))
@@ -414,7 +414,7 @@ public final class RevisionReconciler {
         String reason =
                 hasFixFailed
                         ? "the rollout of the fix was rolled back"
-                        : "revision %s may have the reverted change again"
+                        : "revision %s may have the undone change again"
                                 .formatted(ShortRevision.of(active.revision()));
         var details =
                 Value.ofTexts(

@@ -983,7 +983,7 @@ class RevertedChangePgTest {
     @Test
     void onlyTheRolloutAfterAnUnpinWarnsOfTheRevertedChange() {
         unpinAfterAnotherCommit("user:eve");
-        assertThat(fleet.rollout().request().reason()).contains("may include the reverted change");
+        assertThat(fleet.rollout().request().reason()).contains("may include the undone change");
 
         lab.finish();
         lab.commit("r4", "next");

@@ -30,7 +30,7 @@ final class ActionChecks {
         if (isWanted && !caller.role().permits(EXPEDITE)) {
             throw new MyriarchException(
                     ErrorCode.FORBIDDEN,
-                    "expediting needs the permission %s, which administrators have; revert without it, or ask an administrator"
+                    "expediting needs the permission %s, which administrators have; undo without it, or ask an administrator"
                             .formatted(EXPEDITE));
         }
         return isWanted;

@@ -472,7 +472,7 @@ public final class RolloutRunner {
                 RolloutOrigin.GITOPS,
                 GITOPS,
                 SeparateApproverRule.followsUnpin(authors)
-                        ? "an operator unpinned the fleet, so this rollout may include the reverted change"
+                        ? "an operator unpinned the fleet, so this rollout may include the undone change"
                         : "",
                 policy(current, fleet.updates().configPolicy(), RolloutKind.CONFIG),
                 RolloutPurpose.annotate(

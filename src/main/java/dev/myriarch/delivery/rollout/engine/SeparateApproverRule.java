@@ -87,7 +87,7 @@ public final class SeparateApproverRule {
             return Optional.of(
                     isPerson(by)
                             ? "you unpinned the fleet, so the policy requires another person"
-                            : "the policy requires another person, but the fleet was unpinned with a token: revert it again, then sign in and unpin it");
+                            : "the policy requires another person, but the fleet was unpinned with a token: repeat the undo, then sign in and unpin it");
         }
         if (!(view.rollout().annotations().entries().get(AUTHOR)
                 instanceof Value.Text(String authors))) {

@@ -94,8 +94,8 @@ final class PlanDraft {
     Decision planRequested() {
         Goal goal = view.goal().orElseThrow();
         view.live()
-                .ifPresent(
-                        live -> supersede(live, "the fleet was reverted to " + words(goal.to())));
+                .ifPresent(live ->
+                        supersede(live, "an undo returned the fleet to " + words(goal.to())));
         List<Candidate> members =
                 view.candidates().stream()
                         .filter(each ->
@@ -294,7 +294,7 @@ final class PlanDraft {
                                                             + words(
                                                                     VersionNotes.target(
                                                                             create.rollout()));
-                                            case REVERT -> "be reverted to " + words(goal.to());
+                                            case REVERT -> "return to " + words(goal.to());
                                             case RESTART -> "be restarted";
                                         },
                                         Plural.of(lacking.size(), "agent"))));

@@ -10,7 +10,7 @@ import { PlanDialog } from './PlanDialog';
 import { PlanView, planConsent } from './PlanView';
 
 /** Returns a fleet to an earlier revision. Without `initial`, only the latest can be preselected. */
-export function RevertDialog({
+export function UndoToRevisionDialog({
   name,
   initial = '',
   onClose,
