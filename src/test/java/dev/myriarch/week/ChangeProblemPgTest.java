@@ -127,6 +127,44 @@ final class ChangeProblemPgTest {
     }
 
     @Test
+    void waitForAQueueOffersToUndoAnEarlierCommitThatAHostMayHave() {
+        run("start all.memoryQueue=on; outage; wait 4");
+        String edit = run("push pay.redact=v1; wait 2");
+        run("push pay.filter=v2; wait 3");
+
+        Value next = next("pay-staging");
+        assertThat(text(next, "text")).as(Json.write(next)).contains("queues to drain");
+        assertThat(list(next, "answers"))
+                .filteredOn(each -> text(each, "kind").equals("undo"))
+                .extracting(each -> text(each, "commit.sha").substring(0, 7))
+                .containsExactly(edit);
+    }
+
+    @Test
+    void lostMaskThatPausesBeforeTheFirstHostNamesNoHost() {
+        run("start init web.mask=v-emails-cards; push-undeclared web.mask=v-emails; wait 2");
+
+        Value next = next("web-staging");
+        assertThat(text(next, "problem.error")).as(Json.write(next)).contains("no longer finds");
+        assertThat(next.at("problem").at("hosts").textsOrEmpty()).isEmpty();
+        assertThat(text(next, "problem.evidence")).endsWith("this rollout has changed no host");
+    }
+
+    @Test
+    void rollbackDoesNotClaimToTakeBackAnAbortedChangeThatAHostKeeps() {
+        run("start web-staging-policy.canary=on; push web.batch=v1");
+        for (int i = 0; i < 10 && !myrctl("rollout show web-staging").contains("1/1"); i++) {
+            run("wait 1");
+        }
+        run("abort web-staging");
+        run("push web.retry=v2-rejected; wait 2");
+
+        assertThat(myrctl("rollout rollback web-staging --dry-run"))
+                .contains("unfinished rollout keep revision")
+                .doesNotContain("loses  ");
+    }
+
+    @Test
     void undoAdvisesARollbackOnlyWhileAHostHasTheChange() {
         String bad =
                 run(

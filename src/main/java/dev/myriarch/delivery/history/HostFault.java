@@ -3,7 +3,9 @@ package dev.myriarch.delivery.history;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Measurement;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.lib.base.Ellipsis;
@@ -36,7 +38,8 @@ public record HostFault(String error, List<String> hosts, int hostCount, Evidenc
         RESTORED_HOSTS_DELIVER("the failed hosts deliver again with their previous configuration"),
         OUTAGE_ENDED(
                 "the hosts also failed with their previous configuration, and now deliver again"),
-        OTHER_HOSTS_APPLIED("other hosts of the fleet have applied their configuration");
+        OTHER_HOSTS_APPLIED("other hosts of the fleet have applied their configuration"),
+        ONLY_IN_CONFIGURATION("found in the new configuration; this rollout has changed no host");
 
         private final String text;
 
@@ -55,8 +58,12 @@ public record HostFault(String error, List<String> hosts, int hostCount, Evidenc
         if (open.isEmpty()) {
             return new HostFault(OperatorPause.shownReason(rollout), List.of(), 0, Evidence.NONE);
         }
-        List<CheckFinding> exports = open.stream().filter(CheckFinding::isRetryableExport).toList();
         CheckFinding worst = open.getFirst();
+        if (worst.subject().code() == FindingCode.PIPELINE_CHANGED
+                && rollout.counts().of(TargetStatus.PENDING) == rollout.counts().total()) {
+            return new HostFault(worst.text(), List.of(), 0, Evidence.ONLY_IN_CONFIGURATION);
+        }
+        List<CheckFinding> exports = open.stream().filter(CheckFinding::isRetryableExport).toList();
         return new HostFault(
                 worst.text(),
                 worst.extent().hosts(),

@@ -4,6 +4,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Names an earlier revision whose rollout succeeded on some agents and never completed. A rollback
@@ -29,11 +30,20 @@ public final class KeptChangeNote {
      * @param hasSkipped some agents had no configuration to return to
      */
     public static String afterRollback(Rollout rollout, boolean hasSkipped) {
-        if (rollout.annotations().entries().get(KEY) instanceof Value.Text(String revision)) {
-            return "this change was rolled back, but agents that succeeded in an earlier, unfinished rollout keep revision %s"
-                            .formatted(ShortRevision.of(revision))
-                    + (hasSkipped ? "; " + SKIPPED : "");
-        }
-        return hasSkipped ? SKIPPED : "all agents of this rollout were rolled back";
+        return of(rollout)
+                .map(note ->
+                        "this change was rolled back, but "
+                                + note
+                                + (hasSkipped ? "; " + SKIPPED : ""))
+                .orElse(hasSkipped ? SKIPPED : "all agents of this rollout were rolled back");
+    }
+
+    /** Empty if a rollback leaves no agent on an unfinished change. */
+    public static Optional<String> of(Rollout rollout) {
+        return rollout.annotations().entries().get(KEY) instanceof Value.Text(String revision)
+                ? Optional.of(
+                        "agents that succeeded in an earlier, unfinished rollout keep revision "
+                                + ShortRevision.of(revision))
+                : Optional.empty();
     }
 }

@@ -86,13 +86,7 @@ final class RolloutQuestions {
                             "the end of the freeze",
                             at.onRollout(Kind.OVERRIDE_FREEZE, "roll out despite the freeze")
                                     .onlyIf("it is urgent"));
-            case "backlog" ->
-                    canItWait(
-                            "the queues to drain",
-                            at.onRollout(
-                                            Kind.OVERRIDE_BACKLOG,
-                                            "restart now and lose the queued data")
-                                    .onlyIf("it matters more than the queued data"));
+            case "backlog" -> ofBacklog();
             case "exporter" -> ofEditedExporter();
             case "merge" ->
                     NextStep.only(at.plain(Kind.MANUAL, "review the rollout's merge request"));
@@ -110,9 +104,28 @@ final class RolloutQuestions {
         return NextStep.ask(
                 "can the change wait for %s?".formatted(event),
                 List.of(
-                        at.plain(Kind.WAIT, "wait; the rollout continues automatically")
+                        at.plain(Kind.WAIT, "wait; the rollout then continues automatically")
                                 .onlyIf("it can"),
                         override));
+    }
+
+    /**
+     * A host can have an earlier commit from a rollout that this one has replaced. If that commit
+     * broke the exporter, the queue never drains.
+     */
+    private NextStep ofBacklog() {
+        NextStep step =
+                canItWait(
+                        "the queues to drain",
+                        at.onRollout(Kind.OVERRIDE_BACKLOG, "restart now and lose the queued data")
+                                .onlyIf("it matters more than the queued data"));
+        List<OwnCommit> earlier = suspects.stream().skip(1).toList();
+        Stream<NextAnswer> undos =
+                ifBad().stream()
+                        .filter(each -> each.kind() == Kind.UNDO)
+                        .filter(each -> earlier.contains(each.arguments().commit().orElseThrow()))
+                        .map(each -> each.onlyIf(each.when() + " and keeps a queue from draining"));
+        return NextStep.ask(step.text(), Stream.concat(step.answers().stream(), undos).toList());
     }
 
     /**
@@ -123,12 +136,12 @@ final class RolloutQuestions {
         List<NextAnswer> answers = new ArrayList<>(ifBad().reversed());
         answers.add(
                 at.plain(Kind.WAIT, "wait; the rollout continues when the exporter delivers")
-                        .onlyIf("they are right"));
+                        .onlyIf("the settings are right"));
         answers.add(
                 at.onRollout(
                                 Kind.OVERRIDE_BACKLOG,
                                 "change the waiting hosts now; they lose their queued data if the edit is wrong")
-                        .onlyIf("you have verified them, and the change is urgent"));
+                        .onlyIf("you have verified the settings, and the change is urgent"));
         return NextStep.ask("are the exporter's new settings right?", answers);
     }
 

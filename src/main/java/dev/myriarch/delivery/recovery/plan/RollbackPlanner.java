@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.recovery.plan;
 
 import dev.myriarch.delivery.recovery.FleetDiff;
+import dev.myriarch.delivery.rollout.KeptChangeNote;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
@@ -19,6 +20,7 @@ import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -90,9 +92,18 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                 previous.flatMap(each -> history.source(each, history.of(fleet).nameIn(each)));
         // After a replaced or aborted rollout, agents had something else than the last good
         // revision.
+        Optional<String> keptChange = KeptChangeNote.of(rollout);
         Optional<String> to =
                 previous.filter(_ ->
-                        source.filter(each -> renders(each, fleet, returning, isOver)).isPresent());
+                        keptChange.isEmpty()
+                                && source.filter(each -> renders(each, fleet, returning, isOver))
+                                        .isPresent());
+        List<String> warnings = new ArrayList<>(keptChange.stream().toList());
+        if (returning.size() < due.size()) {
+            warnings.add(
+                    Plural.of(due.size() - returning.size(), "agent")
+                            + " had no earlier configuration to return to");
+        }
         String from = rollout.change().to();
         return new ActionTarget(
                 fleet,
@@ -109,11 +120,7 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                 source.flatMap(each -> active.fleet(fleet).map(now -> each.unenforced(active, now)))
                         .orElse(List.of()),
                 List.of(),
-                returning.size() == due.size()
-                        ? List.of()
-                        : List.of(
-                                Plural.of(due.size() - returning.size(), "agent")
-                                        + " had no earlier configuration to return to"));
+                warnings);
     }
 
     /** Whether the source renders what these targets return to; false after the timeout. */
