@@ -60,7 +60,7 @@ export default function FleetPage() {
         }
         note={
           fleet.data?.fleet.description ||
-          fleet.data?.fleet.displayName ||
+          (fleet.data?.fleet.displayName !== name && fleet.data?.fleet.displayName) ||
           (gone ? 'not found' : ' ')
         }
         actions={

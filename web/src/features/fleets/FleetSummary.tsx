@@ -5,7 +5,6 @@ import { fleetFlowQuery } from '../../shared/api/queries/flow';
 import { rolloutListQuery } from '../../shared/api/queries/rollouts';
 import type { FleetCounts, FleetFlow, RevisionStatus } from '../../shared/api/types';
 import { itemsOf, rateText } from '../../shared/flow/text';
-import { firstToFill } from '../../shared/flow/trouble';
 import { agentsLink } from '../../shared/lib/facets';
 import { findingOf, isConfirmed } from '../../shared/lib/history';
 import { countText, plural } from '../../shared/lib/numbers';
@@ -19,7 +18,7 @@ import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { RolloutList } from '../../shared/ui/RolloutList';
 import { Status } from '../../shared/ui/Status';
 import styles from './FleetSummary.module.css';
-import { flowStatus } from './fleetStatus';
+import { flowStatus, queueNote } from './fleetStatus';
 
 /** Agents that are named; the list has the rest. */
 const NAMED = 3;
@@ -83,7 +82,7 @@ function Flow({
   revision: RevisionStatus | undefined;
 }) {
   const { agentsReporting, totals } = flow;
-  const soonestFull = firstToFill(flow.topAgents.flatMap(({ dropping }) => dropping ?? []));
+  const note = queueNote(flow);
   return (
     <div className={styles.flow}>
       <strong>
@@ -92,7 +91,7 @@ function Flow({
       {flow.outages?.map(({ destination, message }) => (
         <p key={destination}>{sentence(message)}</p>
       ))}
-      {!flow.outages?.length && soonestFull && <p>{soonestFull.message}</p>}
+      {!flow.outages?.length && note && <p>{note}</p>}
       {totals.signals.length > 0 && (
         <table aria-label="Current rates">
           <thead>

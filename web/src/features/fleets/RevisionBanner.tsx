@@ -6,7 +6,7 @@ import { Revision } from '../../shared/history/Commits';
 import history from '../../shared/history/History.module.css';
 import { ReasonDetails } from '../../shared/history/ReasonDetails';
 import { StatusWarnings } from '../../shared/history/StatusWarnings';
-import { findingOf, revisionWord, statusText } from '../../shared/lib/history';
+import { findingOf, hasSuspect, revisionWord, statusText } from '../../shared/lib/history';
 import { sentence } from '../../shared/lib/sentence';
 import { NextStepView, ProblemCause } from '../../shared/recovery/NextStepView';
 import { PinNote } from '../../shared/recovery/PinNote';
@@ -35,10 +35,13 @@ export function RevisionBanner({ detail }: { detail: FleetDetail }) {
       : statusText(status);
   const step = <NextStepView next={reason?.next} title={problem?.title} />;
   const tone = problem?.severity ?? revisionWord(status).tone;
+  const follows = ({ code }: { code: string }) =>
+    code === 'export_stopped' && hasSuspect(detail.fleet.name, status);
+  const { warnings = [] } = status;
   return (
     <section className={styles.banner} data-tone={tone} aria-label="Revision">
       <div className={styles.outcome}>
-        <StatusWarnings status={status} />
+        <StatusWarnings status={{ warnings: warnings.filter((each) => !follows(each)) }} />
         {problem ? (
           <>
             <h2>{sentence(problem.title)}</h2>
@@ -52,6 +55,7 @@ export function RevisionBanner({ detail }: { detail: FleetDetail }) {
         )}
         {pin && <PinNote pin={pin} />}
         {problem && step}
+        <StatusWarnings status={{ warnings: warnings.filter(follows) }} />
         <MissingMasking fleet={detail.fleet.name} changes={status.missingMasking} />
         {problem && problem.fleet !== detail.fleet.name && (
           <p className={history.muted}>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fleetHealth, flowStatus } from './fleetStatus';
+import { fleetHealth, flowStatus, queueNote } from './fleetStatus';
 
 it.each([
   [{ healthy: 4 }, 'ok', '4 of 4 agents healthy'],
@@ -48,4 +48,19 @@ it('does not say that data is flowing while one signal is no longer exported', (
       { code: 'export_stopped', title: 'no logs exported', text: '', details: [] },
     ]),
   ).toEqual({ tone: 'failed', word: 'No logs exported' });
+});
+
+it('says that nothing is lost only while no agent drops data', () => {
+  const dropping = {
+    since: '',
+    componentKind: 'exporter',
+    componentId: 'otlp',
+    signal: 'logs',
+    reason: 'queue_stalled',
+    queued: true,
+    message: 'nothing is lost so far',
+  } as const;
+  const flow = { agentsDropping: 1, agentsQueued: 1, topAgents: [{ dropping }] };
+  expect(queueNote(flow)).toBe(dropping.message);
+  expect(queueNote({ ...flow, agentsDropping: 2 })).toBeUndefined();
 });

@@ -1,4 +1,5 @@
 import type { FleetCounts, FleetFlow, RevisionStatus } from '../../shared/api/types';
+import { firstToFill } from '../../shared/flow/trouble';
 import { countText, plural } from '../../shared/lib/numbers';
 import { sentence } from '../../shared/lib/sentence';
 import { HEALTH_STATES, healthStateStatus, QUEUED, type StatusWord } from '../../shared/lib/status';
@@ -47,4 +48,16 @@ export function flowStatus(
   return signals.some((each) => each.received > 0)
     ? { tone: 'attention', word: 'Receiving, but sending nothing' }
     : { tone: 'unknown', word: 'No traffic' };
+}
+
+/** When the first queue is full. It says that nothing is lost, so it needs every stalled agent to queue. */
+export function queueNote({
+  agentsDropping,
+  agentsQueued = 0,
+  topAgents,
+}: Pick<FleetFlow, 'agentsDropping' | 'agentsQueued'> & {
+  topAgents: readonly Pick<FleetFlow['topAgents'][number], 'dropping'>[];
+}): string | undefined {
+  if (agentsDropping > agentsQueued) return undefined;
+  return firstToFill(topAgents.flatMap(({ dropping }) => dropping ?? []))?.message;
 }

@@ -20,7 +20,7 @@ it.each([
     'hides no agent with another fault',
     5,
     4,
-    [`attention ${DOWN}`, 'failed 5 agents are dropping data'],
+    [`attention ${DOWN}`, 'failed 5 agents are dropping or queueing data'],
   ],
 ])('an outage %s', async (_, count, agentsQueued, expected) => {
   await startApi();
@@ -120,4 +120,17 @@ it('lists a fleet that lacks a mask although its next step is to wait', async ()
   expect(
     await itemsOfFleets({ edge: { state: 'waiting', commitsBehind: 1, reason, missingMasking } }),
   ).toMatchObject([{ tone: 'failed', missingMasking: { edge: missingMasking } }]);
+});
+
+it('makes one item of a stop of exports and the commit that a check blames for it', async () => {
+  const warnings = [{ code: 'export_stopped', title: 'no logs exported', text: '', details: [] }];
+  const next = { ...STOPPED, problem: { ...STOPPED.problem, severity: 'attention' } };
+  const items = await itemsOfFleets({
+    [STAGING]: { warnings, reason: { next } },
+    [PRODUCTION]: { warnings },
+  });
+  expect(items).toMatchObject([
+    { tone: 'failed', text: next.problem.title, details: `Fleet ${STAGING}: no logs exported` },
+    { tone: 'failed', text: `Fleet ${PRODUCTION}: no logs exported` },
+  ]);
 });

@@ -17,7 +17,7 @@ import {
   isHeldBack,
   placedMessage,
 } from '../../shared/lib/gitops';
-import { revisionWord } from '../../shared/lib/history';
+import { hasSuspect, revisionWord } from '../../shared/lib/history';
 import { listText, plural } from '../../shared/lib/numbers';
 import { headlineOf, listedStatus, needsPerson } from '../../shared/lib/rollouts';
 import { sentence } from '../../shared/lib/sentence';
@@ -144,17 +144,6 @@ function changeItems(
     ...gitopsItem(stats.gitopsStatus, statuses),
   ];
   for (const [fleet, status] of statuses) {
-    for (const { code, title, text, details } of status.warnings ?? []) {
-      const headline = `Fleet ${fleet}: ${title}`;
-      if (code === 'export_stopped')
-        items.push({
-          id: headline,
-          tone: 'failed',
-          text: headline,
-          details: [text, ...details].map(sentence).join('. '),
-          ...fleetPage(fleet),
-        });
-    }
     const { reason, missingMasking } = status;
     // An approval is routine, and its item already links to the review.
     const next = reason?.code === 'approval' ? undefined : reason?.next;
@@ -164,6 +153,21 @@ function changeItems(
           [next?.problem?.fleet, ...alsoIn, ...waiting].includes(fleet),
         )
       : items.find(({ id }) => own && id === reason?.rolloutId);
+    for (const { code, title, text, details } of status.warnings ?? []) {
+      if (code !== 'export_stopped') continue;
+      const headline = `Fleet ${fleet}: ${title}`;
+      if (item && hasSuspect(fleet, status)) {
+        item.tone = 'failed';
+        item.details = item.details ? `${item.details}. ${headline}` : headline;
+      } else
+        items.push({
+          id: headline,
+          tone: 'failed',
+          text: headline,
+          details: [text, ...details].map(sentence).join('. '),
+          ...fleetPage(fleet),
+        });
+    }
     if (!item && (missingMasking || (next && next.kind !== 'wait'))) {
       const { tone, word } = revisionWord(status);
       item = {
@@ -287,9 +291,9 @@ function troubleItems({ troubles, flow }: Pick<Stats, 'troubles' | 'flow'>): Ite
     .map((trouble) => ({
       ...troubleItem(trouble),
       ...(trouble.droppingData &&
-        allQueued && {
-          tone: 'attention',
-          text: `${plural(trouble.count, 'agent is', 'agents are')} queueing data`,
+        (allQueued || flow?.agentsQueued) && {
+          tone: allQueued ? 'attention' : 'failed',
+          text: `${plural(trouble.count, 'agent is', 'agents are')} ${allQueued ? '' : 'dropping or '}queueing data`,
         }),
     }));
 }

@@ -3,7 +3,7 @@ import { rolloutQuery } from '../../shared/api/queries/rollouts';
 import { Status } from '../../shared/ui/Status';
 import styles from './dialogs.module.css';
 import { EarlierWaves } from './EarlierWaves';
-import { checkedWaves, FLOW_STATES } from './flowCheck';
+import { checkedWaves, flowStatus } from './flowCheck';
 
 /** How the waves of a rollout have done so far, with the latest data flow check. */
 export function CanaryResult({ id }: { id: string }) {
@@ -13,7 +13,7 @@ export function CanaryResult({ id }: { id: string }) {
   return (
     <div className={styles.summary}>
       {rollout.currentWave > 0 && <EarlierWaves rollout={rollout} />}
-      {flow && <Status status={FLOW_STATES[flow.state]} />}
+      {flow && <Status status={flowStatus(flow)} />}
     </div>
   );
 }

@@ -86,8 +86,7 @@ function View({ detail, sha }: { detail: CommitDetail; sha: string }) {
   const { fresh, old } = splitIssues(issues);
   const applied = commit.result === 'applied';
   // The page begins with what was committed, unless it has to say what went wrong.
-  const fleetsFirst =
-    !applied || (detail.stages && detail.fleetStates?.some(({ next }) => next.problem));
+  const fleetsFirst = !applied || detail.fleetStates?.some(({ next }) => next.problem);
   const body = commit.message.slice(commit.subject.length).trim();
   return (
     <>
@@ -157,7 +156,7 @@ function View({ detail, sha }: { detail: CommitDetail; sha: string }) {
         )}
         {fleetsFirst && fleets}
         {applied && (
-          <div className={detail.stages ? styles.stack : styles.review}>
+          <div className={detail.stages || fleetsFirst ? styles.stack : styles.review}>
             <Panel title="Changes" note={commit.changedObjects.join(', ') || 'no objects changed'}>
               {rollouts.length > 0 ? (
                 <div className={styles.stack}>

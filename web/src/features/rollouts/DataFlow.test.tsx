@@ -2,6 +2,7 @@ import { render, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import type { RolloutWave, WaveDataFlow } from '../../shared/api/types';
 import { DataFlowOfLastWave, DataFlowPanel } from './DataFlow';
+import { flowStatus } from './flowCheck';
 
 const figures = (itemsPerSecond: number, lostPerSecond = 0) => ({
   agents: 7,
@@ -51,7 +52,7 @@ it('shows findings and each component before and after the change', () => {
   expect(cells.slice(1).map((cell) => cell.textContent)).toEqual([
     '1.3k/s',
     '500/s750/s dropped',
-    '−60%',
+    '−60 %',
   ]);
   expect(screen.queryByText(/w1/)).toBeNull();
 });
@@ -73,4 +74,12 @@ it.each([
   expect(screen.getByLabelText(/^Data flow of wave .* in edge$/).closest('details')?.open).toBe(
     open,
   );
+});
+
+it('says that the data flow check failed only if an agent has failed it', () => {
+  expect(flowStatus(FAILED)).toEqual({ tone: 'failed', word: 'Data flow check failed' });
+  expect(flowStatus({ ...FAILED, findings: [] })).toEqual({
+    tone: 'attention',
+    word: 'Stopped by a check',
+  });
 });

@@ -12,8 +12,8 @@ import {
   type CheckedWave,
   changeText,
   checkedWaves,
-  FLOW_STATES,
   type FlowComponent,
+  flowStatus,
   OUTCOMES,
 } from './flowCheck';
 import { openFindings } from './verdict';
@@ -76,7 +76,7 @@ function WaveResult({
           <strong>Wave {name}</strong>
           {!brief && (
             <>
-              <Status status={FLOW_STATES[dataFlow.state]} />
+              <Status status={flowStatus(dataFlow)} />
               <span className={styles.muted}>{sentence(dataFlow.text)}</span>
             </>
           )}

@@ -8,7 +8,7 @@ import { SplitBar } from '../../shared/ui/SplitBar';
 import { Status } from '../../shared/ui/Status';
 import { Time } from '../../shared/ui/Time';
 import { waveWord } from './checks';
-import { FLOW_STATES } from './flowCheck';
+import { flowStatus } from './flowCheck';
 import { WaveChecks } from './WaveChecks';
 import styles from './WaveStepper.module.css';
 
@@ -49,12 +49,12 @@ export function WaveStepper({
             <span>
               {wave.counts.succeeded} of {plural(wave.counts.total, 'agent')} succeeded
             </span>
-            {wave.percent !== undefined && <span>up to {wave.percent}% of agents</span>}
+            {wave.percent !== undefined && <span>up to {wave.percent} % of agents</span>}
             <Failures wave={wave} />
           </p>
           <Gate wave={wave} />
           {wave.dataFlow && wave.dataFlow.state !== 'pending' && !isStoppedByDataFlow(wave) && (
-            <Status status={FLOW_STATES[wave.dataFlow.state]} variant="quiet" />
+            <Status status={flowStatus(wave.dataFlow)} variant="quiet" />
           )}
           {wave.checks && <WaveChecks wave={wave.name} checks={wave.checks} />}
         </li>

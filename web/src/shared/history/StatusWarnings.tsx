@@ -5,7 +5,11 @@ import { sentence } from '../lib/sentence';
 import styles from '../ui/Revert.module.css';
 
 /** What a status does not cover. A restore hold has its own banner on every page. */
-export function StatusWarnings({ status }: { status: RevisionStatus | undefined }) {
+export function StatusWarnings({
+  status,
+}: {
+  status: Pick<RevisionStatus, 'warnings'> | undefined;
+}) {
   return status?.warnings?.map(
     ({ code, text, details }) =>
       code !== 'restore_hold' && (

@@ -93,3 +93,9 @@ export function agentNotes({ cause = '', state, revisionStatus: status }: AgentS
   const repeats = behind && (state === 'waiting' || status?.text.includes(cause));
   return [repeats ? '' : cause, behind].filter(Boolean).map(sentence);
 }
+
+/** Whether a check blames a commit on the fleet's own hosts. It then leads a stop of exports too. */
+export function hasSuspect(fleet: string, { reason }: Pick<RevisionStatus, 'reason'>): boolean {
+  const problem = reason?.next?.problem;
+  return problem?.fleet === fleet && problem.hostCount > 0 && problem.commits.length > 0;
+}

@@ -87,6 +87,10 @@ export function NextStepView({
       {next && next.kind !== 'wait' && (
         <div className={styles.step}>
           {problem && <Suspects problem={problem} {...context} />}
+          {/* A rollout's page says itself that no host has changed. */}
+          {problem?.evidence && (!rolloutButton || problem.hostCount > 0) && (
+            <p>{sentence(problem.evidence)}</p>
+          )}
           {!problem && next.kind === 'question' && next.text && (
             <strong>{sentence(next.text)}</strong>
           )}
@@ -108,21 +112,15 @@ export function NextStepView({
   );
 }
 
-function Suspects({ problem, title, about }: Context & { problem: ChangeProblem }) {
-  const { commits, evidence } = problem;
+function Suspects({ problem: { commits }, title, about }: Context & { problem: ChangeProblem }) {
   const only = commits.length === 1 ? commits[0] : undefined;
-  return (
-    <>
-      {only && title?.includes(only.subject) ? (
-        <p>
-          Commit <CommitLink sha={only.sha} />
-          {only.author && ` by ${only.author}`}
-        </p>
-      ) : (
-        commits.some(({ sha }) => sha !== about) && <Commits commits={commits} />
-      )}
-      {evidence && <p>{sentence(evidence)}</p>}
-    </>
+  return only && title?.includes(only.subject) ? (
+    <p>
+      Commit <CommitLink sha={only.sha} />
+      {only.author && ` by ${only.author}`}
+    </p>
+  ) : (
+    commits.some(({ sha }) => sha !== about) && <Commits commits={commits} />
   );
 }
 
@@ -136,12 +134,13 @@ function AnswerText({
   const isNamed =
     commit && (commit.sha === about || (commit.subject !== '' && title?.includes(commit.subject)));
   const isInCondition = commit?.subject && answer.when?.includes(commit.subject);
-  const text =
-    (isNamed || isInCondition) && (kind === 'accept' || kind === 'undo')
-      ? answer.text.replace(commit.sha.slice(0, 7), 'this commit')
-      : answer.text;
   const isCertain = consequence && blamesCommit && kind === 'undo' && isNamed;
   const when = isCertain ? '' : answer.when;
+  // On the page of another commit, "this commit" would be read as that one.
+  const text =
+    (isNamed || isInCondition) && (kind === 'accept' || kind === 'undo')
+      ? answer.text.replace(commit.sha.slice(0, 7), isNamed ? 'this commit' : 'that commit')
+      : answer.text;
   if (!consequence)
     return (
       <span>

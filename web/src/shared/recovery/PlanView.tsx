@@ -110,6 +110,7 @@ function onlyIn(plans: readonly ActionPlan[], holds: (plan: ActionPlan) => boole
 function PlanCommits({ plans, side }: { plans: readonly ActionPlan[]; side: 'loses' | 'gains' }) {
   const commits = new Map(plans.flatMap((plan) => plan[side]).map((each) => [each.sha, each]));
   if (commits.size === 0) return null;
+  const newest = [...commits.keys()].at(-1);
   return (
     <div className={styles.outcome}>
       <strong>
@@ -123,7 +124,7 @@ function PlanCommits({ plans, side }: { plans: readonly ActionPlan[]; side: 'los
             {undone && (
               <strong>
                 {' '}
-                was undone, and comes back{commits.size > 1 && ' unless a later commit fixes it'}
+                was undone, and comes back{sha !== newest && ' unless a later commit fixes it'}
               </strong>
             )}
           </>

@@ -383,6 +383,27 @@ it('leads with the recommended answer and its consequence, and folds the others'
   expect(screen.queryByText('Is 9f8e7d6 the cause?')).toBeNull();
 });
 
+it.each([
+  ['blames the commit of a failure', [], 'Recommended: undo this commit.'],
+  [
+    'keeps the condition if the cause can be outside of Git',
+    [{ kind: 'manual' as const, when: 'the host is at fault', text: 'repair it' }],
+    'Recommended if it is bad: undo this commit.',
+  ],
+])('%s', async (_, others, text) => {
+  await startApi();
+  const next = { ...STOPPED, answers: [...STOPPED.answers, ...others] };
+  renderPage(<NextStepView next={next} about={BAD.sha} />, '/');
+  expect((await screen.findByRole('list', { name: 'Next step' })).textContent).toContain(text);
+});
+
+it('does not call the suspect "this commit" on the page of another commit', async () => {
+  await startApi();
+  const answers = QUESTION.answers.map((each) => ({ ...each, when: `"${BAD.subject}" is bad` }));
+  renderPage(<NextStepView next={{ ...QUESTION, answers }} about={URGENT.sha} />, '/');
+  await screen.findByText('undo that commit');
+});
+
 it("links a revision to the fleet's own commit, and not to its sync", async () => {
   const title = { revision: 'b'.repeat(40), label: 'a1b2c3d', subject: '', author: '' };
   renderPage(<Revision title={title} />, '/');
