@@ -70,7 +70,7 @@ async function parseDropAndMask() {
   await press('Drop lines like this');
   await examine(page, 'edit-form');
   await acceptForm();
-  await page.getByText('5 → 3 −40%').waitFor();
+  await page.getByText('5 → 3 −40 %').waitFor();
 
   await press(/order placed/);
   await press('Actions for body.user.email');
@@ -104,7 +104,7 @@ async function maskAPossibleSecret() {
   await press(/^Undo/);
   await finding.waitFor();
   await page.getByLabel('Sample', { exact: true }).selectOption({ index: 0 });
-  await page.getByText('5 → 3 −40%').waitFor();
+  await page.getByText('5 → 3 −40 %').waitFor();
 }
 
 async function addAndRemove() {
@@ -116,7 +116,7 @@ async function addAndRemove() {
   await acceptForm();
   await steps.getByRole('button', { name: /1 dropped/ }).press('Enter');
   await press('Remove the step');
-  await page.getByText('5 → 3 −40%').waitFor();
+  await page.getByText('5 → 3 −40 %').waitFor();
 }
 
 async function moveAndUndo() {

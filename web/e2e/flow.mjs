@@ -11,7 +11,7 @@ import {
   settings,
 } from './browser.mjs';
 
-const FAILING = /^exporter otlp_http\/siem, .*100% of logs dropped, 401 Unauthorized/;
+const FAILING = /^exporter otlp_http\/siem, .*100 % of logs dropped, 401 Unauthorized/;
 
 /** @param {number} count @param {(index: number) => object} make */
 const times = (count, make) => Array.from({ length: count }, (_, index) => make(index));
@@ -52,7 +52,7 @@ const focused = () => page.evaluate(() => document.activeElement?.getAttribute('
 
 async function expectRates() {
   await button(FAILING).waitFor();
-  await button('processor filter/debug, −25%').waitFor();
+  await button('processor filter/debug, −25 %').waitFor();
   for (const edge of ['otlp logs', 'host_metrics metrics', 'traces otlp_http/gateway']) {
     await page.locator(`[data-edge="${edge}"]`, { hasText: /^[1-9][\d.]*k?\/s$/ }).waitFor();
   }

@@ -41,7 +41,7 @@ describe('the packages of an agent', () => {
     expect(first.getByText('otelcol-contrib')).toBeDefined();
     expect(first.getByText('0.149.0')).toBeDefined();
     expect(first.getByText('desired: 0.150.0')).toBeDefined();
-    expect(first.getByText('Downloading, 42%')).toBeDefined();
+    expect(first.getByText('Downloading, 42 %')).toBeDefined();
     const progress = first.getByRole('progressbar', { name: 'Download of otelcol-contrib' });
     expect(progress.getAttribute('value')).toBe('42');
     const itself = within(panel.getAllByRole('listitem')[1] as HTMLElement);

@@ -78,7 +78,7 @@ export function packageStatus({ status, downloadPercent }: AgentPackage): Status
     case 'downloading':
       return {
         tone: 'progressing',
-        word: downloadPercent === undefined ? 'Downloading' : `Downloading, ${downloadPercent}%`,
+        word: downloadPercent === undefined ? 'Downloading' : `Downloading, ${downloadPercent} %`,
       };
     case 'installing':
       return { tone: 'progressing', word: 'Installing' };

@@ -74,7 +74,7 @@ export function SaveReview({
               <h3>Expected effect</h3>
               <p className={styles.hint}>
                 The canary analysis compares the record rate with this. With “0.4 to 1”, every host
-                must keep at least 40%. You can also enter “fewer”, “more” or one exact factor.
+                must keep at least 40 %. You can also enter “fewer”, “more” or one exact factor.
               </p>
             </div>
           )}

@@ -23,10 +23,10 @@ export function effectText(effect: Effect): string {
   return parts.join(', ') || (effect.recordsIn === 0 ? 'no record arrives' : 'no change');
 }
 
-/** Such as `−40%`; empty without a change or without a base. */
+/** Such as `−40 %`; empty without a change or without a base. */
 export function changeText(before: number, after: number): string {
   if (before === after || before === 0) return '';
-  if (Math.abs(after - before) < before / 100) return `${after < before ? '−' : '+'}<1%`;
+  if (Math.abs(after - before) < before / 100) return `${after < before ? '−' : '+'}<1 %`;
   if (after < before) return `−${percentText(before - after, before)}`;
-  return `+${countText(Math.round((after / before - 1) * 100))}%`;
+  return `+${countText(Math.round((after / before - 1) * 100))} %`;
 }

@@ -8,7 +8,7 @@ it('shows the waves, rules and fleets of each policy', async () => {
   await startApi();
   renderPage(<PoliciesPage />, '/policies');
   const policy = within(await screen.findByRole('region', { name: 'default' }));
-  policy.getByText(/up to 100% of agents, requires approval/);
+  policy.getByText(/up to 100 % of agents, requires approval/);
   policy.getByText('by someone other than the author');
   expect(policy.getByRole('link', { name: 'edge' }).getAttribute('href')).toBe('/fleets/edge');
 });

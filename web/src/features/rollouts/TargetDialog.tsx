@@ -120,7 +120,7 @@ function Step({
       <span className={styles.name}>{stepText(step.name)}</span>
       <span className={styles.time}>
         {step.status}
-        {step.status === 'running' && downloadPercent !== undefined && `, ${downloadPercent}%`}
+        {step.status === 'running' && downloadPercent !== undefined && `, ${downloadPercent} %`}
         {startedAt && finishedAt ? (
           ` in ${durationText(Date.parse(finishedAt) - Date.parse(startedAt))}`
         ) : startedAt ? (

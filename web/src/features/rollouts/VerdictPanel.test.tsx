@@ -86,7 +86,7 @@ it('states a loss once, with its hosts, a chart and no default answer', async ()
   expect(document.body.textContent?.split(LOSS.text)).toHaveLength(2);
   expect(state.textContent).toContain('on web-1, web-2 and 1 more in wave 1 ("canary")');
   screen.getByText('4 agents still have the change (3 failed): web-1, web-2, web-3 and 1 more');
-  screen.getByRole('img', { name: 'Canary against control. web-1: 100%. Unchanged agents: 0%' });
+  screen.getByRole('img', { name: 'Canary against control. web-1: 100 %. Unchanged agents: 0 %' });
   expect(primaryButtons()).toEqual([]);
   expect(screen.queryByText('Accept finding…')).toBeNull();
 });
@@ -169,7 +169,7 @@ it('compares a failing sender with the other senders', async () => {
     ...stopped(rollout, 1),
     analysis: analysis([{ ...LOSS, code: 'senders_failing', hosts: [] }]),
   }));
-  screen.getByRole('img', { name: 'Canary against control. Sender: 100%. Other senders: 0%' });
+  screen.getByRole('img', { name: 'Canary against control. Sender: 100 %. Other senders: 0 %' });
 });
 
 it('names the failed agents that keep the change of a completed rollout', async () => {

@@ -45,5 +45,5 @@ it('draws a single point at zero', () => {
 it('writes values in the units that the text of a finding has', () => {
   expect(valueText(300 * 2 ** 20, 'bytes')).toBe('300 MiB');
   expect(valueText(0.0123, 'cores')).toBe('0.012 cores');
-  expect(valueText(100, 'percent')).toBe('100%');
+  expect(valueText(100, 'percent')).toBe('100 %');
 });

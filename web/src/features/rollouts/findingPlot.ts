@@ -13,7 +13,7 @@ export function valueText(value: number, unit: AnalysisFinding['unit']): string 
     case 'bytes_per_second':
       return perDayText(value);
     case 'percent':
-      return `${amountText(value)}%`;
+      return `${amountText(value)} %`;
     case 'bytes':
       return `${Math.round(value / MIB)} MiB`;
     case 'cores':

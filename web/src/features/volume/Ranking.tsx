@@ -106,6 +106,6 @@ function growthText({ meanBytesPerDay: mean, previousBytesPerDay: previous }: Vo
   if (size === 0) return 'none';
   const sign = mean < previous ? '−' : '+';
   const share =
-    previous === 0 ? 'new' : `${sign}${countText(Math.round((100 * size) / previous))}%`;
+    previous === 0 ? 'new' : `${sign}${countText(Math.round((100 * size) / previous))} %`;
   return `${sign}${sizeText(size)} (${share})`;
 }

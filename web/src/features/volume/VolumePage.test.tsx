@@ -40,7 +40,7 @@ describe('the volume page', () => {
       within(screen.getByRole('row', { name }))
         .getAllByRole('cell')
         .map((cell) => cell.textContent);
-    expect(cells(/^otlp_http/)).toEqual(['1.5 GB', '+500 MB (+50%)', '2 GB', '3 of 4 agents']);
+    expect(cells(/^otlp_http/)).toEqual(['1.5 GB', '+500 MB (+50 %)', '2 GB', '3 of 4 agents']);
     expect(cells(/^file/)).toEqual(['not measured', '–', 'not measured', '0 of 4 agents']);
     screen.getByText('top 2 of 30');
   });

@@ -30,8 +30,8 @@ describe('rates on edges', () => {
     expect(labels(b?.receivers)).toEqual(['10/s', undefined]);
     expect(labels(a?.exporters)).toEqual([undefined, '1/s failed']);
     expect(a?.exporters[0]?.node.note).toBe('14/s out');
-    expect(a?.exporters[1]?.node.trouble?.text).toBe('25% of logs dropped');
-    expect(a?.processors[0]?.note).toBe('−60%');
+    expect(a?.exporters[1]?.node.trouble?.text).toBe('25 % of logs dropped');
+    expect(a?.processors[0]?.note).toBe('−60 %');
   });
 
   it('keeps signals apart in a shared exporter', () => {

@@ -14,7 +14,7 @@ import {
 } from './PagePipelines';
 import { Throughput } from './Throughput';
 
-const FAILING = 'exporter otlp_http/out, 0/s out, 100% of logs dropped, 401 Unauthorized';
+const FAILING = 'exporter otlp_http/out, 0/s out, 100 % of logs dropped, 401 Unauthorized';
 const agent = async (changes: Partial<AgentSummary> = {}): Promise<AgentSummary> => {
   const [healthy] = (await get('/agents', { query: { state: ['ok'] } })).items;
   if (!healthy) throw new Error('the fake API has no healthy agent');

@@ -10,11 +10,11 @@ export function plural(count: number, one: string, many = `${one}s`): string {
   return `${countText(count)} ${count === 1 ? one : many}`;
 }
 
-/** Share of a whole for people; never 0% or 100% unless that is exact. */
+/** Share of a whole for people; never 0 % or 100 % unless that is exact. */
 export function percentText(part: number, whole: number): string {
-  if (whole === 0 || part === 0) return '0%';
-  if (part === whole) return '100%';
-  return `${Math.min(99, Math.max(1, Math.round((part / whole) * 100)))}%`;
+  if (whole === 0 || part === 0) return '0 %';
+  if (part === whole) return '100 %';
+  return `${Math.min(99, Math.max(1, Math.round((part / whole) * 100)))} %`;
 }
 
 /** `a`, `a and b`, `a, b and c`. */

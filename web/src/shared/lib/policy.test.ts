@@ -15,7 +15,7 @@ it('saysTheRulesInWords', () => {
   });
   const words = Object.fromEntries(facts);
   expect(words.Concurrency).toBe('unlimited');
-  expect(words['Stops at']).toBe('1 failure or 5% failures in a wave');
+  expect(words['Stops at']).toBe('1 failure or 5 % failures in a wave');
   expect(words['Apply timeout']).toBe('1h');
   expect(words['On failure']).toBe('rolls back');
   expect(words['Failed agents']).toBe('get their previous configuration at once');
@@ -34,7 +34,7 @@ it('names the data flow rules that a policy changes', () => {
     failOnStalledQueue: true,
     failOnMissingReports: false,
   };
-  expect(fact(rules)).toBe('allows 5% failed, 1% refused, 100% less volume, missing reports');
+  expect(fact(rules)).toBe('allows 5 % failed, 1 % refused, 100 % less volume, missing reports');
   expect(
     fact({ ...rules, maxIncreaseFactor: 0, pauseOnNewWarnings: false, onInconclusive: 'pause' }),
   ).toMatch(/any increase, new warnings, missing reports; pauses if inconclusive$/);

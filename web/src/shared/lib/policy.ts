@@ -40,9 +40,9 @@ function dataFlowFacts(rules: DataFlowRules | undefined): PolicyFacts['facts'] {
   if (!rules) return [];
   const factor = rules.maxIncreaseFactor;
   const allowed = [
-    `${rules.maxFailedPercent}% failed`,
-    `${rules.maxRefusedPercent}% refused`,
-    `${rules.maxVolumeDropPercent}% less volume`,
+    `${rules.maxFailedPercent} % failed`,
+    `${rules.maxRefusedPercent} % refused`,
+    `${rules.maxVolumeDropPercent} % less volume`,
     factor !== undefined && (factor === 0 ? 'any increase' : `a ${factor}× increase`),
     rules.pauseOnNewWarnings === false && 'new warnings',
     !rules.failOnStalledQueue && 'a stalled queue',
@@ -60,7 +60,7 @@ export function policyFacts(policy: Rollout['policy']): PolicyFacts {
   const threshold = (policy.failureThreshold ?? {}) as Record<string, unknown>;
   const limits = [
     Number(threshold.maxFailed) > 0 ? plural(Number(threshold.maxFailed), 'failure') : '',
-    Number(threshold.maxFailedPercent) > 0 ? `${threshold.maxFailedPercent}% failures` : '',
+    Number(threshold.maxFailedPercent) > 0 ? `${threshold.maxFailedPercent} % failures` : '',
   ].filter(Boolean);
   const windows = (policy.maintenanceWindows ?? []) as MaintenanceWindow[];
   const freezes = (policy.freezes ?? []) as { name: string }[];
@@ -104,8 +104,8 @@ export function waveText(wave: RolloutPolicy['waves'][number]): string {
     [
       wave.selector ? 'agents that match its selector' : '',
       wave.count ? `up to ${plural(Number(wave.count), 'agent')}` : '',
-      wave.percent ? `up to ${text(wave.percent)}% of agents` : '',
-      wave.splitAbovePercent ? `split above ${text(wave.splitAbovePercent)}%` : '',
+      wave.percent ? `up to ${text(wave.percent)} % of agents` : '',
+      wave.splitAbovePercent ? `split above ${text(wave.splitAbovePercent)} %` : '',
       wave.requireApproval ? 'requires approval' : '',
       checks.length > 0 ? `checks: ${checks.map((check) => check.name).join(', ')}` : '',
     ]

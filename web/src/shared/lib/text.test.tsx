@@ -34,10 +34,10 @@ describe('numbers', () => {
   });
 
   it('rounds to nothing or all only when that is exact', () => {
-    expect(percentText(1, 10_000)).toBe('1%');
-    expect(percentText(9_999, 10_000)).toBe('99%');
-    expect(percentText(0, 10)).toBe('0%');
-    expect(percentText(10, 10)).toBe('100%');
+    expect(percentText(1, 10_000)).toBe('1 %');
+    expect(percentText(9_999, 10_000)).toBe('99 %');
+    expect(percentText(0, 10)).toBe('0 %');
+    expect(percentText(10, 10)).toBe('100 %');
   });
 });
 
