@@ -77,6 +77,8 @@ public final class RolloutDescription {
         out.lines(
                 "Checks",
                 waves.stream()
+                        // The checks of a wave without agents never run, so they are not pending.
+                        .filter(wave -> !ResponseFields.text(wave, "status").equals("skipped"))
                         .flatMap(wave -> checks(wave).stream())
                         .map(verdict::withReferences)
                         .toList());

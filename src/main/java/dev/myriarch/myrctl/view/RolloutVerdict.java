@@ -78,7 +78,7 @@ public final class RolloutVerdict {
                         "Accepted by %s: %s"
                                 .formatted(
                                         name.isEmpty() ? field(finding, "acceptedBy") : name,
-                                        field(finding, "text")));
+                                        acceptedText(finding)));
             }
         }
         for (String part : rollout.at("analysis").at("unproven").textsOrEmpty()) {
@@ -113,6 +113,17 @@ public final class RolloutVerdict {
         return lines.stream()
                 .map(line -> OutputText.plain(line) + "\n")
                 .collect(Collectors.joining());
+    }
+
+    /** An accepted failure is also listed as open, for as long as its hosts count as failed. */
+    private String acceptedText(Value accepted) {
+        boolean stillFails =
+                open.stream()
+                        .anyMatch(each ->
+                                field(each, "severity").equals("fail")
+                                        && field(each, "id").equals(field(accepted, "id")));
+        return field(accepted, "text")
+                + (stillFails ? "; the finding stays open until the failed hosts are retried" : "");
     }
 
     /** Equal for two verdicts that differ only in ages and measured values. */

@@ -159,6 +159,38 @@ class RolloutVerdictTest {
     }
 
     @Test
+    void anAcceptedFailureSaysWhyItIsStillOpen() {
+        String kind = "\"kind\": \"config\"";
+        String accepted =
+                LOSS.formatted("pause")
+                        .replace(
+                                "\"wave\"",
+                                "\"acceptedAt\": \"2026-01-01T10:01:00Z\", \"acceptedBy\": \"ops\", \"wave\"");
+        String line = "Accepted by ops: otlp: 401, 98 % of logs dropped";
+
+        assertThat(text("paused", LOSS.formatted("fail") + "," + accepted, kind))
+                .contains(line + "; the finding stays open until the failed hosts are retried\n");
+        assertThat(text("paused", LOSS.formatted("pause") + "," + accepted, kind))
+                .contains(line + "\n");
+        assertThat(text("running", accepted, kind)).contains(line + "\n");
+    }
+
+    @Test
+    void aWaveWithoutAgentsHasNoPendingCheck() {
+        Value rollout =
+                Json.read(
+                        """
+                        {"status": "running", "waves": [
+                          {"name": "few", "status": "skipped", "dataFlow": {"state": "pending"}},
+                          {"name": "all", "status": "pending", "dataFlow": {"state": "pending"}}]}
+                        """);
+
+        assertThat(RolloutDescription.of(rollout, List.of()))
+                .contains("wave all, data flow: pending")
+                .doesNotContain("wave few");
+    }
+
+    @Test
     void aDeclaredRangeHasTheNumbersOfItsFile() {
         String fields =
                 "\"declarations\": [{\"effect\": \"between\", \"minFactor\": 1.0E-4, \"maxFactor\": 1.0}]";
