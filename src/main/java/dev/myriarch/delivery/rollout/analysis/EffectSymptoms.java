@@ -246,6 +246,7 @@ record EffectSymptoms(
         // after completion.
         if (!round.isWatch()
                 && symptom.subject().code() != FindingCode.VANISHED
+                && worst > 0
                 && seen.scope().kind() != ChangeScope.Kind.PROCESS) {
             text += "; " + declaration(expected, worst, symptom);
         }

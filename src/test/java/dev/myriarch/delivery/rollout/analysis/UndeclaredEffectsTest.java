@@ -115,6 +115,17 @@ final class UndeclaredEffectsTest {
     }
 
     @Test
+    void noDeclarationIsProposedForAnExporterThatStopsAfterItsFirstReport() {
+        String old = CHANGED_RECEIVER.from();
+        var change = new Configs(old, old.replace("otlp_http: {}", "otlp_http: {timeout: 9s}"));
+        lab.canary(
+                change,
+                report -> flow(100, 0, report < 0 ? 100 : report == 0 ? 20 : 0),
+                _ -> flow(100, 0));
+        assertThat(lab.finding().text()).endsWith("measured a factor of 0");
+    }
+
+    @Test
     void anUndoKeepsThePolicysLimits() {
         lab.fleet.expectations = new Expectations(List.of(), List.of(), List.of(), true);
         assertThat(lab.canary(CHANGED_RECEIVER, flow(100, 0), flow(70, 0))).isEqualTo("passed");
