@@ -2,6 +2,7 @@ package dev.myriarch.app.dev;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.lib.files.FileTrees;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import java.nio.file.Files;
@@ -53,6 +54,34 @@ final class StatusWarningServerTest {
             sync(fleet, false);
 
             assertThat(fleet.myrctl("get fleets").err()).isEmpty();
+        }
+    }
+
+    @Test
+    void deletedDirectoryIsNamedBeforeTheInvalidFileOfAnEarlierCommit() throws Exception {
+        try (QuickstartInGit fleet =
+                new QuickstartInGit(folder, StatusWarningServerTest.class, "gitops")) {
+            fleet.edit(
+                    "blueprints/linux-host.yaml", "kind: Blueprint", "kind: Blueprint\nspeck: 1");
+            fleet.commit("Add a typo");
+            FileTrees.delete(folder.resolve("served/fleet/gitops"));
+            Files.writeString(folder.resolve("served/fleet/README.md"), "Moved\n");
+            String deletion = fleet.repository().commit("Delete the directory");
+            sync(fleet, true);
+
+            String cause = "there is no directory gitops in commit " + deletion.substring(0, 7);
+            assertThat(fleet.myrctl("status linux-hosts").out())
+                    .containsSubsequence("Warning:", cause, "Git:");
+            for (String command :
+                    List.of(
+                            "status",
+                            "get commits",
+                            "wait gitops --timeout=1s --for=" + deletion)) {
+                assertThat(fleet.myrctl(command).err())
+                        .as(command)
+                        .contains(cause)
+                        .doesNotContain("linux-host.yaml");
+            }
         }
     }
 

@@ -114,6 +114,8 @@ final class CommitStatesTest {
     void aCountedLossOffersItsAcceptanceAndThenARetry() {
         commit("first", Optional.empty());
         String revision = commit("second", Optional.empty()).sha();
+        // Only a commit that has not completed is a suspect of its rollout.
+        entries.add(entries.removeLast().with(HistoryEntry.Status.NEW));
 
         NextStep open =
                 choose(
