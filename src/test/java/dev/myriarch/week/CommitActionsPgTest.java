@@ -70,8 +70,8 @@ final class CommitActionsPgTest {
 
         assertThat(myrctl(0, "commit undo %s --dry-run", bad))
                 .contains(
-                        "pay-production gets " + kept,
-                        "it loses " + title(bad),
+                        "fleet pay-production loses " + title(bad),
+                        "its new revision is " + kept,
                         "also undoes " + title(later),
                         "to keep that, revert or correct only the bad commit in Git")
                 .startsWith(
@@ -173,6 +173,29 @@ final class CommitActionsPgTest {
 
         assertThat(myrctl(0, "fleet unpin pay-staging --dry-run")).contains("attributes/redact");
         assertThat(myrctl(0, "describe fleet pay-staging"))
+                .contains("the pin stays because its end would lose masking");
+    }
+
+    @Test
+    void reasonWhyAPinStaysFollowsAnAttributeWithinAMinute() {
+        Host host = world.hosts(FleetId.of("pay-staging")).getFirst();
+        host.describe("queue", "v2");
+        String unmasked = "'redact.v1'}";
+        String masked = unmasked + ", {key: user, action: hash}";
+        run("push pay.redact=v1; wait 2");
+        replace(unmasked, masked);
+        // The edit of the team's file drops the mask again.
+        run("wait 1; push pay-staging.queue=v2; wait 3; push pay.batch=v3; wait 3; undo v2");
+        replace("'queue.v2'", "'queue.[[ attr \"queue\" ]]'");
+        run("push pay.retry=v4; wait 12");
+        assertThat(myrctl(0, "status pay-staging"))
+                .contains("the pin stays because Git may still have a setting");
+
+        host.describe("queue", "v5");
+        world.skipTo(world.now().plusSeconds(60));
+        world.settle();
+
+        assertThat(myrctl(0, "status pay-staging"))
                 .contains("the pin stays because its end would lose masking");
     }
 

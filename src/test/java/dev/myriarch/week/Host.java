@@ -145,6 +145,20 @@ final class Host {
         }
     }
 
+    /** Reports a further attribute, or a new value of it. */
+    void describe(String key, String value) {
+        var description = state.getAgentDescriptionBuilder();
+        var others =
+                description.getNonIdentifyingAttributesList().stream()
+                        .filter(each -> !each.getKey().equals(key))
+                        .toList();
+        description
+                .clearNonIdentifyingAttributes()
+                .addAllNonIdentifyingAttributes(others)
+                .addNonIdentifyingAttributes(attribute(key, value));
+        send(state.build());
+    }
+
     void poll() {
         if (isOnline) {
             send(AgentToServer.getDefaultInstance());

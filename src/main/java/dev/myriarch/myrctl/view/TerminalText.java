@@ -53,9 +53,34 @@ public final class TerminalText {
         }
         Set<Commit> commits = new LinkedHashSet<>();
         collect(response, commits);
-        String shown = text;
+        String shown = revisionsLast(response, text);
         for (Commit each : commits) {
             shown = shown.contains(each.hash()) ? subjectFirst(each, shown) : shown;
+        }
+        return shown;
+    }
+
+    /** The summary of a plan begins with the target's hash, and names the commits after it. */
+    private static String revisionsLast(Value value, String text) {
+        String fleet = "fleet " + OutputText.plain(ResponseFields.text(value, "fleet"));
+        String label = ResponseFields.text(value, "toLabel");
+        String summary = OutputText.plain(ResponseFields.text(value, "summary"));
+        String start = "%s gets %s; it ".formatted(fleet, label);
+        boolean namesCommits =
+                !ResponseFields.list(value, "loses").isEmpty()
+                        || !ResponseFields.list(value, "gains").isEmpty();
+        String shown =
+                namesCommits && summary.startsWith(start)
+                        ? text.replace(
+                                summary,
+                                "%s %s; its new revision is %s"
+                                        .formatted(fleet, summary.substring(start.length()), label))
+                        : text;
+        for (Value each : value.elementsOrEmpty()) {
+            shown = revisionsLast(each, shown);
+        }
+        for (Value each : value.entriesOrEmpty().values()) {
+            shown = revisionsLast(each, shown);
         }
         return shown;
     }

@@ -36,6 +36,22 @@ final class TerminalTextTest {
     }
 
     @Test
+    void planNamesItsCommitsBeforeItsRevision() {
+        String summary = "fleet web gets a1b2c3d; it loses 9f8e7d6 (Cut)";
+        Value plan =
+                Json.read(
+                        """
+                        {"fleets": [{"plan": {"fleet": "web", "toLabel": "a1b2c3d", "summary": "%s",
+                          "loses": [{"sha": "9f8e7d6c5b4a", "subject": "Cut"}]}}]}
+                        """
+                                .formatted(summary));
+
+        assertThat(TerminalText.of(CommandRun.context(true), plan, summary))
+                .isEqualTo("fleet web loses \"Cut\" (9f8e7d6); its new revision is a1b2c3d");
+        assertThat(TerminalText.of(CommandRun.context(false), plan, summary)).isEqualTo(summary);
+    }
+
+    @Test
     void explainsEachTermOnceAndOnlyToAPerson() {
         String text = "web is pinned to a1b2c3d; the pin stays\nthe matching declaration is {}\n";
 
