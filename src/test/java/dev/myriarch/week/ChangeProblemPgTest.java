@@ -59,7 +59,8 @@ final class ChangeProblemPgTest {
         assertThat(next.at("problem").at("hosts").textsOrEmpty()).hasSize(1);
         assertThat(suspects(next)).containsExactly(bad);
         assertThat(text(recommended(next), "kind")).isEqualTo("undo");
-        assertThat(text(recommended(next), "consequence")).contains("is pinned: it gets no new");
+        assertThat(text(recommended(next), "consequence"))
+                .contains("and any later ones", "is pinned: it gets no new");
         String key = text(next, "problem.key");
         assertThat(text(next("web-production"), "problem.key")).isEqualTo(key);
         Value rollout = world.leader().get("/rollouts/" + text(next, "problem.rolloutId"));
@@ -105,19 +106,35 @@ final class ChangeProblemPgTest {
     }
 
     @Test
+    void noWaitIsRecommendedIfNothingTellsAWrongEndpointFromAnOutage() {
+        String bad = run("start; push pay.retry=v1-drops; wait 7");
+
+        Value next = next("pay-staging");
+        assertThat(text(next, "problem.title"))
+                .as(Json.write(next))
+                .isEqualTo(
+                        "\"pay.retry=v1-drops\" failed in fleet pay-staging, or the destination is down");
+        assertThat(suspects(next)).containsExactly(bad);
+        assertThat(list(next, "answers"))
+                .extracting(each -> text(each, "kind"))
+                .startsWith("wait", "undo");
+        assertThat(list(next, "answers")).noneMatch(ChangeProblemPgTest::isRecommended);
+    }
+
+    @Test
     void waitForAnEditedExporterOffersToUndoTheEditBeforeALaterCommit() {
         run("start web-staging-policy.canary=on; wait 2; log-outages; outage; wait 6");
         String edit = run("push web.retry=v1; wait 3");
-        run("push web.batch=v2; wait 3");
+        run("push web.batch=v2; wait 6");
 
         Value next = next("web-staging");
         assertThat(text(next, "text")).as(Json.write(next)).contains("exporter's new settings");
-        assertThat(text(next, "answers.0.commit.sha")).as(Json.write(next)).startsWith(edit);
+        assertThat(text(list(next, "answers").getFirst(), "commit.sha")).startsWith(edit);
     }
 
     @Test
     void failureAfterTheRolloutMayHaveACauseOutsideOfGit() {
-        run("push web-staging.filter=v1-filters-late; wait 5; peak; wait 4");
+        run("push web-staging.queue=v1-filters-late; wait 5; peak; wait 4");
 
         Value next = next("web-staging");
         assertThat(text(next, "problem.title")).as(Json.write(next)).contains("is failing");
@@ -209,7 +226,7 @@ final class ChangeProblemPgTest {
         assertThat(next.at("problem").at("hosts").textsOrEmpty())
                 .as(Json.write(next))
                 .containsExactly("web-staging-1");
-        assertThat(text(next, "problem.evidence")).isEmpty();
+        assertThat(text(next, "problem.evidence")).contains("also failed with its previous");
         assertThat(suspects(next)).isEmpty();
     }
 
@@ -258,8 +275,19 @@ final class ChangeProblemPgTest {
         Value next = next("web-production");
         assertThat(text(next, "problem.title")).as(Json.write(next)).contains("was rolled back");
         assertThat(list(next, "answers")).extracting(each -> text(each, "kind")).contains("wait");
+        assertThat(list(next, "answers")).noneMatch(ChangeProblemPgTest::isRecommended);
+    }
+
+    @Test
+    void noGitRevertOfSeveralCommitsIsRecommended() {
+        run("start; commit web.filter=v1; push web.mask=v-secrets; wait 3");
+        run("promote web-production; rollback web-production; wait 1");
+
+        Value next = next("web-production");
+        assertThat(suspects(next)).as(Json.write(next)).hasSize(2);
         assertThat(list(next, "answers"))
-                .noneMatch(each -> each.at("recommended").equals(Value.of(true)));
+                .anyMatch(each -> text(each, "when").equals("all 2 commits are bad"))
+                .noneMatch(ChangeProblemPgTest::isRecommended);
     }
 
     @Test
@@ -270,8 +298,8 @@ final class ChangeProblemPgTest {
         run("wait 3");
 
         assertThat(myrctl("fleet unpin pay-staging --dry-run"))
-                .contains("it may get back the undone")
-                .doesNotContain("it gets back");
+                .contains("fleet pay-staging may get back the undone")
+                .doesNotContain("gets back");
     }
 
     @Test
@@ -326,10 +354,12 @@ final class ChangeProblemPgTest {
 
     private static Value recommended(Value next) {
         List<Value> marked =
-                list(next, "answers").stream()
-                        .filter(each -> each.at("recommended").equals(Value.of(true)))
-                        .toList();
+                list(next, "answers").stream().filter(ChangeProblemPgTest::isRecommended).toList();
         assertThat(marked).as(Json.write(next)).hasSize(1);
         return marked.getFirst();
+    }
+
+    private static boolean isRecommended(Value answer) {
+        return answer.at("recommended").equals(Value.of(true));
     }
 }

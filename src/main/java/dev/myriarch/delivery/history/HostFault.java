@@ -36,6 +36,7 @@ public record HostFault(String error, List<String> hosts, int hostCount, Evidenc
         NONE(""),
         UNCHANGED_HOSTS_DELIVER("only hosts with the change fail"),
         RESTORED_HOSTS_DELIVER("the failed hosts deliver again with their previous configuration"),
+        RESTORED_HOST_FAILS("a host has also failed with its previous configuration"),
         OUTAGE_ENDED(
                 "the hosts also failed with their previous configuration, and now deliver again"),
         OTHER_HOSTS_APPLIED("other hosts of the fleet have applied their configuration"),

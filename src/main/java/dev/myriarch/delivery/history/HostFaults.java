@@ -100,7 +100,7 @@ public record HostFaults(RolloutStore rollouts, FlowStore flows) {
             return Optional.of(
                     hasFailedAgain ? Evidence.OUTAGE_ENDED : Evidence.RESTORED_HOSTS_DELIVER);
         }
-        return hasFailedAgain ? Optional.of(Evidence.NONE) : Optional.empty();
+        return hasFailedAgain ? Optional.of(Evidence.RESTORED_HOST_FAILS) : Optional.empty();
     }
 
     /**

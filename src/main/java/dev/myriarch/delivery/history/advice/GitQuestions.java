@@ -97,7 +97,7 @@ final class GitQuestions {
         return NextStep.of(
                 at.problem(title, false, suspects),
                 answers,
-                _ -> !mayBeFixed && (chosen.isPresent() || inGit.size() == 1));
+                _ -> !mayBeFixed && suspects.size() == 1);
     }
 
     private static List<NextAnswer> repairsAfterUndo(
@@ -217,13 +217,16 @@ final class GitQuestions {
                         answers.add(each.onlyIf("you have repaired the hosts or the destination")));
         answers.add(
                 fix(at, inGit, ", which starts a new rollout").onlyIf("you can correct the fault"));
-        boolean needsRepair = !reason.has(Fact.RETRYABLE_EXPORT) && !mayHaveFix(at);
+        boolean needsRepair = !reason.has(Fact.RETRYABLE_EXPORT) && isRepairClear(at, inGit);
         return NextStep.of(problem, answers, each -> each.isRepair() && needsRepair);
     }
 
-    /** Only the operator knows whether a commit that awaits its promotion is the fix. */
-    static boolean mayHaveFix(Situation at) {
-        return !possibleFixes(at, Code.PROMOTION).isEmpty();
+    /**
+     * Only the operator knows whether a commit that awaits its promotion is the fix, and which of
+     * several commits is bad. The revert of all could take a mask from the fleets that have it.
+     */
+    static boolean isRepairClear(Situation at, List<OwnCommit> inGit) {
+        return inGit.size() <= 1 && possibleFixes(at, Code.PROMOTION).isEmpty();
     }
 
     /** The ways to end a stopped change in Git: a later commit that waits, or else an undo. */

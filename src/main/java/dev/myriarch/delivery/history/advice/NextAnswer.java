@@ -61,13 +61,13 @@ public record NextAnswer(
         return Optional.ofNullable(
                 switch (kind) {
                     case UNDO ->
-                            "fleet %s returns to its last good configuration without this commit, and is pinned: it gets no new configuration until Git has a fix"
+                            "fleet %s returns to its last good configuration, without this commit and any later ones, and is pinned: it gets no new configuration until Git has a fix"
                                     .formatted(arguments.fleet());
                     case ROLLBACK -> "the changed hosts return to what they ran before";
                     case GIT_REVERT ->
                             "Git no longer has the change, so no later rollout brings it back";
                     case FIX -> "the hosts stay as they are until that commit rolls out";
-                    case MANUAL -> "the server changes nothing until you have done that";
+                    case MANUAL -> "the fault stays until you have done that";
                     case RETRY -> "the failed hosts get the change again";
                     case WAIT ->
                             "the collectors retry for as long as their settings and queues allow; an undo would restart them, and they lose what they have queued in memory";

@@ -7,7 +7,7 @@ import dev.myriarch.delivery.history.HistoryEntry;
 import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
 import dev.myriarch.delivery.history.HistoryReason;
 import dev.myriarch.delivery.history.HistoryReason.Code;
-import dev.myriarch.delivery.history.HostFault;
+import dev.myriarch.delivery.history.HostFault.Evidence;
 import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +20,7 @@ final class RolloutQuestions {
 
     private final Situation at;
     private final HistoryReason reason;
+    private final Evidence evidence;
 
     /** Whether the rollout has ended, so that it cannot be rolled back. */
     private final boolean isOver;
@@ -35,6 +36,7 @@ final class RolloutQuestions {
     RolloutQuestions(Situation at) {
         this.at = at;
         reason = at.reason();
+        evidence = at.fault().evidence();
         isOver = reason.code() == Code.REGRESSION;
         boolean isFromGit = reason.has(Fact.CONFIGURATION) || reason.has(Fact.VERSION_IN_GIT);
         // A rollout that only lets hosts catch up names an entry that has long completed.
@@ -186,7 +188,7 @@ final class RolloutQuestions {
         return NextStep.of(
                 at.problem(title, false, held),
                 answers,
-                each -> each.isRepair() && !GitQuestions.mayHaveFix(at));
+                each -> each.isRepair() && GitQuestions.isRepairClear(at, held));
     }
 
     private NextStep ofStop(boolean isPaused) {
@@ -289,11 +291,8 @@ final class RolloutQuestions {
     /** Whether an outage explains the failure as well as the change does. */
     private boolean mayBeOutage() {
         return reason.has(Fact.RETRYABLE_EXPORT)
-                && (at.fault().evidence() == HostFault.Evidence.NONE || hasOutageEnded());
-    }
-
-    private boolean hasOutageEnded() {
-        return at.fault().evidence() == HostFault.Evidence.OUTAGE_ENDED;
+                && evidence != Evidence.UNCHANGED_HOSTS_DELIVER
+                && evidence != Evidence.RESTORED_HOSTS_DELIVER;
     }
 
     /** False if only an operator or a guard has paused the rollout. */
@@ -309,12 +308,18 @@ final class RolloutQuestions {
     }
 
     private NextStep withProblem(List<NextAnswer> answers) {
+        if (mayBeOutage() && evidence == Evidence.NONE && !isOver) {
+            // A wrong endpoint looks the same, and waiting for it fills the queues.
+            String title = "%s failed in fleet %s, or the destination is down";
+            return NextStep.of(at.problem(title, true, blamed), answers, _ -> false);
+        }
         if (mayBeOutage()) {
+            boolean hasEnded = evidence == Evidence.OUTAGE_ENDED;
             String title =
-                    hasOutageEnded()
+                    hasEnded
                             ? "exports failed in fleet %2$s, and the destination may have been down"
                             : "exports are failing in fleet %2$s, and the destination may be down";
-            Kind best = hasOutageEnded() ? Kind.RETRY : Kind.WAIT;
+            Kind best = hasEnded ? Kind.RETRY : Kind.WAIT;
             return NextStep.of(
                     at.problem(title, true, List.of()), answers, each -> each.kind() == best);
         }
