@@ -693,7 +693,7 @@ final class CommitActionsPgTest {
         String fix = run("push pay.retry=v3");
 
         assertThat(myrctl(0, "commit promote %s --fleet pay-production --dry-run", fix))
-                .contains("it gains " + title(fix))
+                .contains("fleet pay-production gains " + title(fix))
                 .doesNotContain("promoted too");
     }
 
@@ -742,7 +742,7 @@ final class CommitActionsPgTest {
 
         assertThat(myrctl(0, "status pay-staging"))
                 .contains(reason, "only \"pay-staging.queue=v1\"", "only \"pay.batch=v2\"")
-                .doesNotContain("operator undid");
+                .contains("an operator undid the change");
     }
 
     @Test
