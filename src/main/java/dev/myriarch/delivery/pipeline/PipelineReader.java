@@ -5,19 +5,17 @@ import dev.myriarch.delivery.pipeline.PipelineGraph.Component;
 import dev.myriarch.delivery.pipeline.PipelineGraph.Kind;
 import dev.myriarch.delivery.pipeline.PipelineGraph.Pipeline;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.RetryCopy;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.yaml.YamlException;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
 import dev.myriarch.lib.yaml.YamlReader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 
-/** Reads the pipelines of a collector configuration. It accepts any tree, valid or not. */
+/** Builds the graph of any tree, valid or not: its {@link Pipelines}, and references among them. */
 public final class PipelineReader {
     static final int MAX_PIPELINES = 100;
 
@@ -40,16 +38,16 @@ public final class PipelineReader {
     }
 
     public static PipelineGraph read(Value config) {
-        Value service = RetryCopy.without(config).at("service");
+        Pipelines view = Pipelines.of(config);
+        Value service = view.config().at("service");
         Value declared = service instanceof Value.Text ? service : service.at("pipelines");
         if (declared instanceof Value.Text(String reference)) {
             return new PipelineGraph(List.of(), Optional.of(reference), List.of(), false);
         }
-        Set<String> connectors = config.at("connectors").entriesOrEmpty().keySet();
         List<Pipeline> pipelines = new ArrayList<>();
         long components = 0;
-        for (Map.Entry<String, Value> entry : new TreeMap<>(declared.entriesOrEmpty()).entrySet()) {
-            Pipeline pipeline = pipeline(entry.getKey(), entry.getValue(), connectors);
+        for (String id : new TreeSet<>(view.ids())) {
+            Pipeline pipeline = pipeline(id, declared.at(id), view);
             components += pipeline.components().count();
             if (pipelines.size() == MAX_PIPELINES || components > MAX_COMPONENTS) {
                 return new PipelineGraph(pipelines, Optional.empty(), List.of(), true);
@@ -60,37 +58,35 @@ public final class PipelineReader {
     }
 
     /** A text in place of the whole pipeline becomes its only processor. */
-    private static Pipeline pipeline(String id, Value body, Set<String> connectors) {
+    private static Pipeline pipeline(String id, Value body, Pipelines view) {
         return new Pipeline(
                 id,
-                components(body.at("receivers"), Kind.RECEIVER, connectors),
+                components(body.at("receivers"), Kind.RECEIVER, view),
                 components(
                         body instanceof Value.Text ? body : body.at("processors"),
                         Kind.PROCESSOR,
-                        Set.of()),
-                components(body.at("exporters"), Kind.EXPORTER, connectors),
+                        view),
+                components(body.at("exporters"), Kind.EXPORTER, view),
                 Change.NONE,
                 false);
     }
 
-    private static List<Component> components(Value list, Kind role, Set<String> connectors) {
+    private static List<Component> components(Value list, Kind role, Pipelines view) {
         List<String> ids =
                 list instanceof Value.Text(String text) ? List.of(text) : list.textsOrEmpty();
         return ids.stream()
                 .distinct()
-                .map(id ->
-                        new Component(
-                                id, kind(id, role, connectors), Change.NONE, List.of(), false))
+                .map(id -> new Component(id, kind(id, role, view), Change.NONE, List.of(), false))
                 .toList();
     }
 
-    private static Kind kind(String id, Kind role, Set<String> connectors) {
+    private static Kind kind(String id, Kind role, Pipelines view) {
         if (id.contains(REDACTED)) {
             return Kind.REDACTED;
         }
         if (id.contains("${")) {
             return Kind.REFERENCE;
         }
-        return connectors.contains(id) ? Kind.CONNECTOR : role;
+        return role != Kind.PROCESSOR && view.isConnector(id) ? Kind.CONNECTOR : role;
     }
 }

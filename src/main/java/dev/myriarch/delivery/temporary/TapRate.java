@@ -7,6 +7,7 @@ import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +22,13 @@ final class TapRate {
     /** Of pipelines that forward to each other; those further away count as idle. */
     private static final int MAX_PIPELINES = 100;
 
-    private final Value pipelines;
+    private final Pipelines pipelines;
     private final FlowFigures figures;
     private final FlowSignal signal;
     private final Map<String, Double> outputs = new HashMap<>();
 
     private TapRate(Value config, FlowFigures figures, FlowSignal signal) {
-        this.pipelines = config.at("service").at("pipelines");
+        this.pipelines = Pipelines.withGenerated(config);
         this.figures = figures;
         this.signal = signal;
     }
@@ -48,7 +49,7 @@ final class TapRate {
     }
 
     private double input(String pipeline) {
-        return listed(pipeline, "receivers").stream()
+        return pipelines.get(pipeline).receivers().stream()
                 .mapToDouble(id ->
                         TemporaryConfig.isForward(id)
                                 ? forwarded(id)
@@ -57,10 +58,10 @@ final class TapRate {
     }
 
     private double forwarded(String connector) {
-        return pipelines.entriesOrEmpty().keySet().stream()
-                .filter(id -> id.split("/", 2)[0].equals(signal.text()))
-                .filter(id -> listed(id, "exporters").contains(connector))
-                .mapToDouble(this::output)
+        return pipelines
+                .exportingTo(connector)
+                .filter(each -> each.signal().equals(signal.text()))
+                .mapToDouble(each -> output(each.id()))
                 .sum();
     }
 
@@ -78,7 +79,7 @@ final class TapRate {
     /** A processor or an exporter has one counter for all its pipelines. */
     private OptionalDouble upperBound(String pipeline) {
         OptionalDouble exported =
-                listed(pipeline, "exporters").stream()
+                pipelines.get(pipeline).exporters().stream()
                         .mapToDouble(id -> counted(FlowComponentKind.EXPORTER, id).sent())
                         .filter(sent -> sent > 0)
                         .max();
@@ -89,14 +90,10 @@ final class TapRate {
     }
 
     private List<ComponentFigures> countingProcessors(String pipeline) {
-        return listed(pipeline, "processors").stream()
+        return pipelines.get(pipeline).processors().stream()
                 .map(id -> counted(FlowComponentKind.PROCESSOR, id))
                 .filter(each -> each.accepted() > 0)
                 .toList();
-    }
-
-    private List<String> listed(String pipeline, String key) {
-        return pipelines.at(pipeline).at(key).textsOrEmpty();
     }
 
     private ComponentFigures counted(FlowComponentKind kind, String id) {

@@ -10,12 +10,14 @@ import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.RetryCopy;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -103,13 +105,9 @@ public record TemporaryConfig(Value base, ComponentSet components) {
     }
 
     private Optional<Obstacle> pipelineObstacle(Probe.Tap tap) {
-        Map<String, Value> pipelines =
-                RetryCopy.without(base).at("service").at("pipelines").entriesOrEmpty();
-        if (!pipelines.containsKey(tap.pipeline()) || !SIGNALS.contains(tap.signal())) {
-            List<String> usable =
-                    pipelines.keySet().stream()
-                            .filter(id -> SIGNALS.contains(id.split("/", 2)[0]))
-                            .toList();
+        Pipelines pipelines = Pipelines.of(base);
+        if (!pipelines.ids().contains(tap.pipeline()) || !SIGNALS.contains(tap.signal())) {
+            Set<String> usable = pipelines.only(each -> SIGNALS.contains(each.signal())).ids();
             return Optional.of(
                     new Obstacle(
                             "pipeline",
@@ -123,7 +121,7 @@ public record TemporaryConfig(Value base, ComponentSet components) {
         // A connector such as round_robin would give the branch a share of the data, not a copy.
         return receivers(tap).stream()
                 .filter(_ -> tap.isBeforeProcessors())
-                .filter(id -> at("connectors").entriesOrEmpty().containsKey(id) && !isForward(id))
+                .filter(id -> pipelines.isConnector(id) && !isForward(id))
                 .findFirst()
                 .map(id ->
                         new Obstacle(

@@ -2,7 +2,7 @@ package dev.myriarch.fleet.dataflow;
 
 import dev.myriarch.lib.base.Glob;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.RetryCopy;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -94,23 +94,14 @@ public record ExporterFeeds(Map<ComponentSignal, Feed> byExporter) {
                         .anyMatch(ExporterFeeds::hidesOutput)) {
             return NONE;
         }
-        return new ExporterFeeds(new FeedReader(RetryCopy.without(config), offered).feeds());
+        return new ExporterFeeds(new FeedReader(config, offered).feeds());
     }
 
     /** Otherwise the effective configuration may be that of the process before. */
     private static boolean hasPipelinesOf(Value config, Value offered) {
-        Value running = config.at("service").at("pipelines");
-        return offered.at("service").at("pipelines").entriesOrEmpty().entrySet().stream()
-                .allMatch(pipeline ->
-                        Stream.of("receivers", "processors", "exporters")
-                                .allMatch(list ->
-                                        running.at(pipeline.getKey())
-                                                .at(list)
-                                                .textsOrEmpty()
-                                                .equals(
-                                                        pipeline.getValue()
-                                                                .at(list)
-                                                                .textsOrEmpty())));
+        Pipelines running = Pipelines.withGenerated(config);
+        return Pipelines.withGenerated(offered).stream()
+                .allMatch(each -> each.equals(running.get(each.id())));
     }
 
     /** Whether a view may drop or rename what an exporter accounts for its items with. */

@@ -2,15 +2,14 @@ package dev.myriarch.fleet.dataflow;
 
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
+import dev.myriarch.lib.base.pipelines.Pipelines.Pipeline;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,53 +43,14 @@ final class FeedReader {
     private static final Duration DEFAULT_BATCH_TIMEOUT = Duration.ofMillis(200);
     private static final Duration UNKNOWN_TIMEOUT = Duration.ofDays(1);
 
-    private record Pipeline(
-            String name,
-            FlowSignal signal,
-            List<String> receivers,
-            List<String> processors,
-            List<String> exporters) {
-        ComponentSignal key(FlowComponentKind kind, String id) {
-            return new ComponentSignal(new ComponentRef(kind, id), signal);
-        }
-
-        /** A batch processor counts no items. */
-        Optional<String> lastCounted() {
-            return processors.reversed().stream()
-                    .filter(id -> !type(id).equals("batch"))
-                    .findFirst();
-        }
-
-        /** What a leading memory limiter refuses, the receiver does not count as accepted. */
-        boolean isLossless() {
-            return processors.stream()
-                    .dropWhile(id -> type(id).equals("memorylimiter"))
-                    .allMatch(id -> LOSSLESS.contains(type(id)));
-        }
-    }
-
     private final Value config;
     private final Value offered;
-    private final List<Pipeline> pipelines = new ArrayList<>();
-    private final Set<String> connectors;
+    private final Pipelines pipelines;
 
     FeedReader(Value config, Value offered) {
+        this.pipelines = Pipelines.of(config).only(each -> signal(each).isPresent());
+        this.config = pipelines.config();
         this.offered = offered;
-        this.config = config;
-        connectors = config.at("connectors").entriesOrEmpty().keySet();
-        config.at("service")
-                .at("pipelines")
-                .entriesOrEmpty()
-                .forEach((name, each) ->
-                        FlowSignal.parse(type(name))
-                                .ifPresent(signal ->
-                                        pipelines.add(
-                                                new Pipeline(
-                                                        name,
-                                                        signal,
-                                                        each.at("receivers").textsOrEmpty(),
-                                                        each.at("processors").textsOrEmpty(),
-                                                        each.at("exporters").textsOrEmpty()))));
     }
 
     Map<ComponentSignal, ExporterFeeds.Feed> feeds() {
@@ -98,12 +58,12 @@ final class FeedReader {
         long members =
                 pipelines.stream()
                         .mapToLong(each ->
-                                (long) each.receivers.size()
-                                        + each.processors.size()
-                                        + each.exporters.size())
+                                (long) each.receivers().size()
+                                        + each.processors().size()
+                                        + each.exporters().size())
                         .sum();
         if (members <= MAX_MEMBERS) {
-            exporters(pipelines).forEach(key -> feeds.put(key, feed(key)));
+            exporters(pipelines.stream()).forEach(key -> feeds.put(key, feed(key)));
         }
         feeds.values().removeIf(each -> each.counters().isEmpty());
         return feeds;
@@ -111,30 +71,14 @@ final class FeedReader {
 
     private ExporterFeeds.Feed feed(ComponentSignal exporter) {
         List<Pipeline> path =
-                reach(
-                        into(exporter.component().id(), exporter.signal()).toList(),
-                        each ->
-                                each.receivers.stream()
-                                        .filter(id ->
-                                                type(id).equals("forward")
-                                                        && each.lastCounted().isEmpty())
-                                        .flatMap(id -> into(id, each.signal)));
+                Pipelines.reach(
+                        into(exporter.component().id(), exporter.signal()), this::forwarding);
         Set<ComponentSignal> fanOut =
-                exporters(
-                        reach(
-                                path,
-                                each ->
-                                        each.exporters.stream()
-                                                .filter(connectors::contains)
-                                                .flatMap(id ->
-                                                        pipelines.stream()
-                                                                .filter(next ->
-                                                                        next.receivers.contains(
-                                                                                id)))));
+                exporters(Pipelines.reach(path.stream(), pipelines::next).stream());
         return new ExporterFeeds.Feed(
                 path.stream().flatMap(each -> counters(each, path)).collect(Collectors.toSet()),
                 path.stream()
-                        .flatMap(each -> each.processors.stream())
+                        .flatMap(each -> each.processors().stream())
                         .filter(id -> type(id).equals("batch"))
                         .map(id -> timeout(config.at("processors").at(id).at("timeout")))
                         .reduce(Duration.ZERO, Duration::plus),
@@ -149,45 +93,59 @@ final class FeedReader {
      * it.
      */
     private Stream<ComponentSignal> counters(Pipeline pipeline, List<Pipeline> path) {
-        Optional<String> last = pipeline.lastCounted();
+        Optional<String> last = lastCounted(pipeline);
         if (last.isPresent()
                 && pipelines.stream()
                         .filter(each ->
-                                each.signal == pipeline.signal
-                                        && each.processors.contains(last.get()))
-                        .allMatch(each -> path.contains(each) && each.lastCounted().equals(last))) {
-            return Stream.of(pipeline.key(FlowComponentKind.PROCESSOR, last.get()));
+                                signal(each).equals(signal(pipeline))
+                                        && each.processors().contains(last.get()))
+                        .allMatch(each -> path.contains(each) && lastCounted(each).equals(last))) {
+            return Stream.of(key(pipeline, FlowComponentKind.PROCESSOR, last.get()));
         }
-        return pipeline.receivers.stream()
-                .filter(id -> pipeline.isLossless() && EXACT_RECEIVERS.contains(type(id)))
-                .map(id -> pipeline.key(FlowComponentKind.RECEIVER, id));
+        return pipeline.receivers().stream()
+                .filter(id -> isLossless(pipeline) && EXACT_RECEIVERS.contains(type(id)))
+                .map(id -> key(pipeline, FlowComponentKind.RECEIVER, id));
+    }
+
+    /** The pipelines that forward to one that has no counter of its own. */
+    private Stream<Pipeline> forwarding(Pipeline pipeline) {
+        return pipeline.receivers().stream()
+                .filter(id -> type(id).equals("forward") && lastCounted(pipeline).isEmpty())
+                .flatMap(id -> into(id, signal(pipeline).orElseThrow()));
     }
 
     private Stream<Pipeline> into(String exporter, FlowSignal signal) {
-        return pipelines.stream()
-                .filter(each -> each.signal == signal && each.exporters.contains(exporter));
+        return pipelines.exportingTo(exporter).filter(each -> signal(each).orElseThrow() == signal);
     }
 
-    private static List<Pipeline> reach(
-            List<Pipeline> start, Function<Pipeline, Stream<Pipeline>> neighbours) {
-        List<Pipeline> reached = new ArrayList<>(start);
-        Set<String> names =
-                start.stream().map(Pipeline::name).collect(Collectors.toCollection(HashSet::new));
-        for (int next = 0; next < reached.size(); next++) {
-            neighbours
-                    .apply(reached.get(next))
-                    .filter(each -> names.add(each.name))
-                    .forEach(reached::add);
-        }
-        return reached;
+    /** A batch processor counts no items. */
+    private static Optional<String> lastCounted(Pipeline pipeline) {
+        return pipeline.processors().reversed().stream()
+                .filter(id -> !type(id).equals("batch"))
+                .findFirst();
     }
 
-    private Set<ComponentSignal> exporters(List<Pipeline> some) {
-        return some.stream()
-                .flatMap(each ->
-                        each.exporters.stream()
-                                .filter(id -> !connectors.contains(id) && !LOCAL.contains(type(id)))
-                                .map(id -> each.key(FlowComponentKind.EXPORTER, id)))
+    /** What a leading memory limiter refuses, the receiver does not count as accepted. */
+    private static boolean isLossless(Pipeline pipeline) {
+        return pipeline.processors().stream()
+                .dropWhile(id -> type(id).equals("memorylimiter"))
+                .allMatch(id -> LOSSLESS.contains(type(id)));
+    }
+
+    private static ComponentSignal key(Pipeline pipeline, FlowComponentKind kind, String id) {
+        return new ComponentSignal(new ComponentRef(kind, id), signal(pipeline).orElseThrow());
+    }
+
+    private static Optional<FlowSignal> signal(Pipeline pipeline) {
+        return FlowSignal.parse(type(pipeline.id()));
+    }
+
+    private Set<ComponentSignal> exporters(Stream<Pipeline> some) {
+        return some.flatMap(each ->
+                        each.exporters().stream()
+                                .filter(id ->
+                                        !pipelines.isConnector(id) && !LOCAL.contains(type(id)))
+                                .map(id -> key(each, FlowComponentKind.EXPORTER, id)))
                 .filter(key -> !key.component().isTemporary())
                 .collect(Collectors.toSet());
     }

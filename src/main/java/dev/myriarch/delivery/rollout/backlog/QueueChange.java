@@ -5,7 +5,8 @@ import dev.myriarch.fleet.blueprint.collector.CollectorStorage;
 import dev.myriarch.fleet.blueprint.collector.CollectorStorage.Queue;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.RetryCopy;
+import dev.myriarch.lib.base.pipelines.Pipelines;
+import dev.myriarch.lib.base.pipelines.Pipelines.Pipeline;
 import dev.myriarch.lib.yaml.YamlException;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
@@ -20,14 +21,18 @@ import java.util.stream.Collectors;
 public final class QueueChange {
     private final Value before;
     private final Value after;
+    private final Pipelines pipelinesBefore;
+    private final Pipelines pipelinesAfter;
     private final List<Queue> lost;
     private final List<Queue> fedByFiles;
 
     QueueChange(Value before, Value after) {
-        this.before = before;
-        this.after = after;
-        CollectorStorage storage = CollectorStorage.of(before);
-        lost = storage.queuesLostBy(CollectorStorage.of(after));
+        pipelinesBefore = Pipelines.of(before);
+        pipelinesAfter = Pipelines.of(after);
+        this.before = pipelinesBefore.config();
+        this.after = pipelinesAfter.config();
+        CollectorStorage storage = CollectorStorage.of(this.before);
+        lost = storage.queuesLostBy(CollectorStorage.of(this.after));
         fedByFiles = storage.queuesFedByFiles();
     }
 
@@ -40,9 +45,7 @@ public final class QueueChange {
     private static Value parse(byte[] text) {
         try {
             List<YamlNode> documents = YamlReader.read(text, YamlLimits.defaults());
-            return documents.isEmpty()
-                    ? Value.emptyMapping()
-                    : RetryCopy.without(documents.getFirst().toValue());
+            return documents.isEmpty() ? Value.emptyMapping() : documents.getFirst().toValue();
         } catch (YamlException _) {
             return Value.emptyMapping();
         }
@@ -86,8 +89,8 @@ public final class QueueChange {
     }
 
     private boolean changesConnection(String exporter, String signal) {
-        List<String> previous = exporters(before, signal);
-        List<String> next = exporters(after, signal);
+        List<String> previous = exporters(pipelinesBefore, signal);
+        List<String> next = exporters(pipelinesAfter, signal);
         List<String> successors =
                 next.contains(exporter)
                         ? List.of(exporter)
@@ -107,10 +110,9 @@ public final class QueueChange {
             return Set.of();
         }
         Set<String> edited = new HashSet<>();
-        for (String pipeline : after.at("service").at("pipelines").entriesOrEmpty().keySet()) {
-            String signal = type(pipeline);
-            for (String id : exporters(after, signal)) {
-                if (!exporters(before, signal).contains(id)
+        for (String signal : pipelinesAfter.stream().map(Pipeline::signal).distinct().toList()) {
+            for (String id : exporters(pipelinesAfter, signal)) {
+                if (!exporters(pipelinesBefore, signal).contains(id)
                         || !before.at("exporters").at(id).equals(after.at("exporters").at(id))
                         || changesConnection(id, signal)) {
                     edited.add(id);
@@ -150,14 +152,10 @@ public final class QueueChange {
         return !changesConnection(queue.exporter(), queue.signal());
     }
 
-    private static List<String> exporters(Value config, String signal) {
-        return config.at("service").at("pipelines").entriesOrEmpty().entrySet().stream()
-                .filter(pipeline -> type(pipeline.getKey()).equals(signal))
-                .flatMap(pipeline -> pipeline.getValue().at("exporters").textsOrEmpty().stream())
+    private static List<String> exporters(Pipelines pipelines, String signal) {
+        return pipelines.stream()
+                .filter(each -> each.signal().equals(signal))
+                .flatMap(each -> each.exporters().stream())
                 .toList();
-    }
-
-    private static String type(String id) {
-        return id.split("/", 2)[0];
     }
 }

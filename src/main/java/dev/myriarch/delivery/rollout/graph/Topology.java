@@ -10,7 +10,7 @@ import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.RetryCopy;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.yaml.YamlException;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The pipelines of one collector configuration, followed through connectors. Immutable. */
+/** The {@link Pipelines} of known signals, in the terms of the data flow reports. Immutable. */
 public final class Topology {
     public static final Topology EMPTY = new Topology(Value.emptyMapping());
 
@@ -51,7 +51,9 @@ public final class Topology {
 
     private final Value config;
     private final MaskSteps masks;
-    private final List<Pipeline> pipelines = new ArrayList<>();
+    private final Pipelines view;
+    private final Map<String, Pipeline> byName = new TreeMap<>();
+    private final List<Pipeline> pipelines;
 
     /** Connectors stand among its receivers and exporters, with their own kind. */
     public record Pipeline(
@@ -73,23 +75,17 @@ public final class Topology {
     }
 
     public Topology(Value rendered) {
-        this(RetryCopy.without(rendered), MaskSteps.NONE);
+        this(
+                Pipelines.of(rendered).only(each -> FlowSignal.parse(each.signal()).isPresent()),
+                MaskSteps.NONE);
     }
 
-    private Topology(Value config, MaskSteps masks) {
-        this.config = config;
+    private Topology(Pipelines view, MaskSteps masks) {
+        this.view = view;
+        this.config = view.config();
         this.masks = masks;
-        new TreeMap<>(config.at("service").at("pipelines").entriesOrEmpty())
-                .forEach((name, each) ->
-                        FlowSignal.parse(type(name))
-                                .ifPresent(signal ->
-                                        pipelines.add(
-                                                new Pipeline(
-                                                        name,
-                                                        signal,
-                                                        refs(each, FlowComponentKind.RECEIVER),
-                                                        refs(each, FlowComponentKind.PROCESSOR),
-                                                        refs(each, FlowComponentKind.EXPORTER)))));
+        view.stream().forEach(each -> byName.put(each.id(), withKinds(each)));
+        this.pipelines = List.copyOf(byName.values());
     }
 
     /** {@link #EMPTY} for a text that is no configuration. */
@@ -108,7 +104,7 @@ public final class Topology {
 
     /** Without its steps, an edited mask only counts as altered; see {@link MaskingDiff}. */
     public Topology withMasks(MaskSteps steps) {
-        return new Topology(config, steps);
+        return new Topology(view, steps);
     }
 
     Optional<MaskSteps.Mask> mask(ComponentRef processor) {
@@ -157,12 +153,20 @@ public final class Topology {
         return path;
     }
 
-    private List<ComponentRef> refs(Value pipeline, FlowComponentKind kind) {
-        Set<String> connectors = config.at("connectors").entriesOrEmpty().keySet();
-        return pipeline.at(kind.text() + "s").textsOrEmpty().stream()
+    private Pipeline withKinds(Pipelines.Pipeline pipeline) {
+        return new Pipeline(
+                pipeline.id(),
+                FlowSignal.parse(pipeline.signal()).orElseThrow(),
+                refs(pipeline.receivers(), FlowComponentKind.RECEIVER),
+                refs(pipeline.processors(), FlowComponentKind.PROCESSOR),
+                refs(pipeline.exporters(), FlowComponentKind.EXPORTER));
+    }
+
+    private List<ComponentRef> refs(List<String> ids, FlowComponentKind kind) {
+        return ids.stream()
                 .map(id ->
                         new ComponentRef(
-                                kind != FlowComponentKind.PROCESSOR && connectors.contains(id)
+                                kind != FlowComponentKind.PROCESSOR && view.isConnector(id)
                                         ? FlowComponentKind.CONNECTOR
                                         : kind,
                                 id))
@@ -202,7 +206,7 @@ public final class Topology {
     }
 
     public Optional<Pipeline> pipeline(String name) {
-        return pipelines.stream().filter(each -> each.name().equals(name)).findFirst();
+        return Optional.ofNullable(byName.get(name));
     }
 
     /** The names of the pipelines that get items from an input of this one, its own too. */
@@ -278,14 +282,12 @@ public final class Topology {
 
     /** The receivers whose items reach a pipeline. */
     public SortedSet<ComponentSignal> sources(Pipeline pipeline) {
-        return endpoints(
-                reach(List.of(pipeline), Pipeline::inputs, Pipeline::outputs), Pipeline::inputs);
+        return endpoints(reach(Stream.of(pipeline), view::previous), Pipeline::inputs);
     }
 
     /** The exporters that the items of a pipeline reach. */
     public SortedSet<ComponentSignal> destinations(Pipeline pipeline) {
-        return endpoints(
-                reach(List.of(pipeline), Pipeline::outputs, Pipeline::inputs), Pipeline::outputs);
+        return endpoints(reach(Stream.of(pipeline), view::next), Pipeline::outputs);
     }
 
     /** The receivers whose items reach one of these exporters. */
@@ -337,12 +339,11 @@ public final class Topology {
     }
 
     private List<Pipeline> upstream(Set<ComponentSignal> exporters) {
-        List<Pipeline> own =
+        Stream<Pipeline> own =
                 pipelines.stream()
                         .filter(each ->
-                                !Collections.disjoint(endpoints(each, each.outputs()), exporters))
-                        .toList();
-        return reach(own, Pipeline::inputs, Pipeline::outputs);
+                                !Collections.disjoint(endpoints(each, each.outputs()), exporters));
+        return reach(own, view::previous);
     }
 
     private static SortedSet<ComponentSignal> endpoints(
@@ -352,21 +353,11 @@ public final class Topology {
         return all;
     }
 
-    /** These pipelines and all that connectors join to their {@code near} side. */
     private List<Pipeline> reach(
-            List<Pipeline> start,
-            Function<Pipeline, List<ComponentRef>> near,
-            Function<Pipeline, List<ComponentRef>> far) {
-        List<Pipeline> reached = new ArrayList<>(start);
-        for (int next = 0; next < reached.size(); next++) {
-            List<ComponentRef> ends = near.apply(reached.get(next));
-            for (Pipeline other : pipelines) {
-                if (!reached.contains(other) && !Collections.disjoint(ends, far.apply(other))) {
-                    reached.add(other);
-                }
-            }
-        }
-        return reached;
+            Stream<Pipeline> start, Function<Pipelines.Pipeline, Stream<Pipelines.Pipeline>> step) {
+        return Pipelines.reach(start.map(each -> view.get(each.name())), step).stream()
+                .map(each -> byName.get(each.id()))
+                .toList();
     }
 
     /** Scalars, lists and empty maps by their paths, such as {@code ::tls::insecure}. */

@@ -1,16 +1,18 @@
 package dev.myriarch.fleet.blueprint.collector;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
+import dev.myriarch.lib.base.pipelines.Pipelines.Pipeline;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Where a collector configuration keeps exporter queues and read positions, and which of them
@@ -108,38 +110,19 @@ public final class CollectorStorage {
 
     /** The queues that get lines from a receiver with a stored position in files. */
     public List<Queue> queuesFedByFiles() {
-        Set<String> sources = new HashSet<>();
-        positions.stream()
-                .map(Position::receiver)
-                .filter(each -> FILE_READERS.contains(FieldCheck.type(each).replace("_", "")))
-                .forEach(sources::add);
+        Pipelines all = Pipelines.withGenerated(config);
+        Stream<Pipeline> reading =
+                positions.stream()
+                        .map(Position::receiver)
+                        .filter(each ->
+                                FILE_READERS.contains(FieldCheck.type(each).replace("_", "")))
+                        .flatMap(all::receivingFrom);
         Set<List<String>> reached = new HashSet<>();
-        Map<String, Value> open =
-                new HashMap<>(config.at("service").at("pipelines").entriesOrEmpty());
-        for (List<String> fed = fedBy(sources, open); !fed.isEmpty(); fed = fedBy(sources, open)) {
-            for (String pipeline : fed) {
-                for (String id :
-                        Objects.requireNonNull(open.remove(pipeline))
-                                .at("exporters")
-                                .textsOrEmpty()) {
-                    reached.add(List.of(id, FieldCheck.type(pipeline)));
-                    if (config.at("connectors").entriesOrEmpty().containsKey(id)) {
-                        sources.add(id);
-                    }
-                }
-            }
+        for (Pipeline pipeline : Pipelines.reach(reading, all::next)) {
+            pipeline.exporters().forEach(id -> reached.add(List.of(id, pipeline.signal())));
         }
         return queues.stream()
                 .filter(queue -> reached.contains(List.of(queue.exporter(), queue.signal())))
-                .toList();
-    }
-
-    private static List<String> fedBy(Set<String> receivers, Map<String, Value> pipelines) {
-        return pipelines.entrySet().stream()
-                .filter(each ->
-                        each.getValue().at("receivers").textsOrEmpty().stream()
-                                .anyMatch(receivers::contains))
-                .map(Map.Entry::getKey)
                 .toList();
     }
 
@@ -162,13 +145,10 @@ public final class CollectorStorage {
     /** The defined components of a kind that pipelines use, with the signals of these. */
     static Map<String, Set<String>> used(Value config, ComponentKind kind) {
         Map<String, Set<String>> signals = new TreeMap<>();
-        config.at("service")
-                .at("pipelines")
-                .entriesOrEmpty()
-                .forEach((pipeline, lists) -> {
-                    for (String id : lists.at(kind.plural()).textsOrEmpty()) {
-                        signals.computeIfAbsent(id, _ -> new TreeSet<>())
-                                .add(FieldCheck.type(pipeline));
+        Pipelines.withGenerated(config).stream()
+                .forEach(pipeline -> {
+                    for (String id : pipeline.listed(kind.plural())) {
+                        signals.computeIfAbsent(id, _ -> new TreeSet<>()).add(pipeline.signal());
                     }
                 });
         signals.keySet().retainAll(config.at(kind.plural()).entriesOrEmpty().keySet());

@@ -5,15 +5,15 @@ import dev.myriarch.fleet.blueprint.ConfigNode.MapNode;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
+import dev.myriarch.lib.base.pipelines.Pipelines.Pipeline;
 import dev.myriarch.platform.domain.IssueCode;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds a {@code probabilistic_sampler} that gets log lines without a trace ID, all of which it
@@ -41,6 +41,7 @@ final class LogSamplerCheck {
             Pattern.compile("trace_id|trace_parser|sampling\\.randomness");
 
     private final Value config;
+    private final Pipelines logs;
     private final MapNode processors;
     private final Set<String> followed = new HashSet<>();
     private final Set<String> reported = new HashSet<>();
@@ -48,6 +49,7 @@ final class LogSamplerCheck {
 
     private LogSamplerCheck(Value config, MapNode processors) {
         this.config = config;
+        this.logs = Pipelines.withGenerated(config).only(each -> each.signal().equals("logs"));
         this.processors = processors;
     }
 
@@ -69,26 +71,19 @@ final class LogSamplerCheck {
     }
 
     private void follow(String receiver) {
-        Map<String, Value> pipelines = config.at("service").at("pipelines").entriesOrEmpty();
-        Deque<String> sources = new ArrayDeque<>(List.of(receiver));
-        while (!sources.isEmpty()) {
-            String source = sources.remove();
-            pipelines.forEach((name, pipeline) -> {
-                if (FieldCheck.type(name).equals("logs")
-                        && pipeline.at("receivers").textsOrEmpty().contains(source)
-                        && followed.add(name)
-                        && checkProcessors(pipeline, receiver)) {
-                    pipeline.at("exporters").textsOrEmpty().stream()
-                            .filter(id -> hasType(id, PASSING_CONNECTORS))
-                            .forEach(sources::add);
-                }
-            });
-        }
+        Pipelines.reach(
+                logs.receivingFrom(receiver),
+                pipeline ->
+                        followed.add(pipeline.id()) && checkProcessors(pipeline, receiver)
+                                ? pipeline.exporters().stream()
+                                        .filter(id -> hasType(id, PASSING_CONNECTORS))
+                                        .flatMap(logs::receivingFrom)
+                                : Stream.empty());
     }
 
     /** Returns whether the lines are known to have no trace ID after the processors. */
-    private boolean checkProcessors(Value pipeline, String receiver) {
-        for (String id : pipeline.at("processors").textsOrEmpty()) {
+    private boolean checkProcessors(Pipeline pipeline, String receiver) {
+        for (String id : pipeline.processors()) {
             ConfigNode.Entry entry = processors.entries().get(id);
             Value settings = config.at("processors").at(id);
             if (entry == null || entry.value().isReference() || maySetTraceId(settings)) {

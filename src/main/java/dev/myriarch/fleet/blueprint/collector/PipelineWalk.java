@@ -1,12 +1,13 @@
 package dev.myriarch.fleet.blueprint.collector;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
+import dev.myriarch.lib.base.pipelines.Pipelines.Pipeline;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -19,31 +20,32 @@ record PipelineWalk(Value config, String signal) {
      * @param ends whether the walk stops at a processor
      */
     Set<String> from(String origin, Predicate<String> ends) {
-        Map<String, Value> pipelines = config.at("service").at("pipelines").entriesOrEmpty();
+        List<Pipeline> pipelines =
+                Pipelines.withGenerated(config).stream()
+                        .filter(each -> each.signal().equals(signal))
+                        .toList();
         Set<String> reached = new LinkedHashSet<>();
         Set<String> followed = new HashSet<>();
         Deque<String> sources = new ArrayDeque<>(List.of(origin));
         while (!sources.isEmpty()) {
             String source = sources.remove();
-            pipelines.forEach((name, pipeline) -> {
-                List<String> all = pipeline.at("processors").textsOrEmpty();
+            for (Pipeline pipeline : pipelines) {
+                List<String> all = pipeline.processors();
                 int start = all.indexOf(source) + 1;
-                if (!FieldCheck.type(name).equals(signal)
-                        || (start == 0
-                                && !pipeline.at("receivers").textsOrEmpty().contains(source))) {
-                    return;
+                if (start == 0 && !pipeline.receivers().contains(source)) {
+                    continue;
                 }
                 List<String> passed = all.stream().skip(start).takeWhile(ends.negate()).toList();
                 reached.addAll(passed);
                 if (start + passed.size() == all.size()) {
-                    for (String id : pipeline.at("exporters").textsOrEmpty()) {
+                    for (String id : pipeline.exporters()) {
                         reached.add(id);
                         if (hasType(id, "forward") && followed.add(id)) {
                             sources.add(id);
                         }
                     }
                 }
-            });
+            }
         }
         return reached;
     }

@@ -7,6 +7,8 @@ import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.RetryCopy;
+import dev.myriarch.lib.base.pipelines.Pipelines;
+import dev.myriarch.lib.base.pipelines.Pipelines.Pipeline;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.platform.domain.IssueCode;
 import java.util.HashMap;
@@ -47,13 +49,13 @@ final class RetryCheck {
     private static final Set<String> NEVER_FULL = Set.of("nop", "debug", "file");
 
     private final Value config;
-    private final Map<String, Value> pipelines;
+    private final Pipelines pipelines;
     private final Map<List<?>, Boolean> known = new HashMap<>();
     private final Set<List<?>> visited = new HashSet<>();
 
     private RetryCheck(Value config) {
         this.config = config;
-        this.pipelines = config.at("service").at("pipelines").entriesOrEmpty();
+        this.pipelines = Pipelines.withGenerated(config);
     }
 
     static List<Finding> check(MapNode tree) {
@@ -85,8 +87,8 @@ final class RetryCheck {
     }
 
     private boolean canFollow() {
-        String text = Json.write(new Value.Mapping(pipelines));
-        return pipelines.size() <= MAX_PIPELINES
+        String text = Json.write(config.at("service").at("pipelines"));
+        return pipelines.ids().size() <= MAX_PIPELINES
                 && text.length() <= MAX_PIPELINES_LENGTH
                 && !text.contains("${");
     }
@@ -124,7 +126,7 @@ final class RetryCheck {
     }
 
     private Optional<String> inside(String pipeline, boolean failsElsewhere) {
-        List<String> processors = listed(pipeline, "processors");
+        List<String> processors = pipelines.get(pipeline).processors();
         for (int index = 0; index < processors.size(); index++) {
             String id = processors.get(index);
             boolean buffers = BUFFERING.contains(type(id));
@@ -137,7 +139,7 @@ final class RetryCheck {
                 return Optional.empty();
             }
         }
-        List<String> exporters = listed(pipeline, "exporters");
+        List<String> exporters = pipelines.get(pipeline).exporters();
         if (!exporters.stream().allMatch(this::exporterChangesData)) {
             return Optional.empty();
         }
@@ -173,14 +175,14 @@ final class RetryCheck {
         return once(
                 List.of("changes", pipeline),
                 () ->
-                        listed(pipeline, "processors").stream()
+                        pipelines.get(pipeline).processors().stream()
                                         .anyMatch(id -> !type(id).equals("memorylimiter"))
-                                || listed(pipeline, "exporters").stream()
+                                || pipelines.get(pipeline).exporters().stream()
                                         .allMatch(this::exporterChangesData));
     }
 
     private boolean exporterChangesData(String id) {
-        return isConnector(id)
+        return pipelines.isConnector(id)
                 ? targets(id).stream().anyMatch(this::changesData)
                 : queue(id).entriesOrEmpty().containsKey("batch");
     }
@@ -190,7 +192,7 @@ final class RetryCheck {
         return once(
                 List.of("fails", pipeline, first),
                 () ->
-                        listed(pipeline, "processors").stream()
+                        pipelines.get(pipeline).processors().stream()
                                 .skip(first)
                                 .map(RetryCheck::type)
                                 .filter(each ->
@@ -198,12 +200,12 @@ final class RetryCheck {
                                 .findFirst()
                                 .map("memorylimiter"::equals)
                                 .orElseGet(() ->
-                                        listed(pipeline, "exporters").stream()
+                                        pipelines.get(pipeline).exporters().stream()
                                                 .anyMatch(this::exporterCanFail)));
     }
 
     private boolean exporterCanFail(String id) {
-        return isConnector(id)
+        return pipelines.isConnector(id)
                 ? targets(id).stream().anyMatch(each -> canFail(each, 0))
                 : !NEVER_FULL.contains(type(id))
                         && !queue(id).at("block_on_overflow").equals(Value.of(true));
@@ -218,17 +220,11 @@ final class RetryCheck {
     }
 
     private List<String> targets(String source) {
-        return pipelines.keySet().stream()
-                .filter(id -> type(id).equals("logs") && listed(id, "receivers").contains(source))
+        return pipelines
+                .receivingFrom(source)
+                .filter(each -> type(each.id()).equals("logs"))
+                .map(Pipeline::id)
                 .toList();
-    }
-
-    private List<String> listed(String pipeline, String role) {
-        return pipelines.getOrDefault(pipeline, Value.ofNull()).at(role).textsOrEmpty();
-    }
-
-    private boolean isConnector(String id) {
-        return config.at("connectors").entriesOrEmpty().containsKey(id);
     }
 
     private Value queue(String exporter) {

@@ -5,6 +5,8 @@ import dev.myriarch.fleet.blueprint.ConfigNode.MapNode;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
+import dev.myriarch.lib.base.pipelines.Pipelines.Pipeline;
 import dev.myriarch.platform.domain.IssueCode;
 import java.util.List;
 import java.util.Optional;
@@ -48,10 +50,9 @@ final class SignalPathCheck {
 
     /** A signal that the exporter sends, and for which it has no URL such as logs_endpoint. */
     private static Optional<String> signalWithoutUrl(MapNode tree, String id, Value settings) {
-        Value pipelines = SignalCheck.map(SignalCheck.map(tree, "service"), "pipelines").toValue();
-        return pipelines.entriesOrEmpty().keySet().stream()
-                .filter(name -> pipelines.at(name).at("exporters").textsOrEmpty().contains(id))
-                .map(FieldCheck::type)
+        return Pipelines.withGenerated(tree.toValue())
+                .exportingTo(id)
+                .map(Pipeline::signal)
                 .filter(Set.of("logs", "metrics", "traces")::contains)
                 .filter(signal ->
                         !(settings.at(signal + "_endpoint") instanceof Value.Text(String own))

@@ -1,7 +1,7 @@
 package dev.myriarch.fleet.blueprint.render;
 
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.RetryCopy;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,8 +25,7 @@ public final class UnprocessedPaths {
             Set.of("forward", "routing", "failover", "roundrobin", "round_robin");
 
     private final RequiredProcessor required;
-    private final Value pipelines;
-    private final Set<String> connectors;
+    private final Pipelines pipelines;
 
     /** For each step, the one before it on a shortest path; itself at the start. */
     private final Map<Step, Step> previous = new HashMap<>();
@@ -53,22 +52,23 @@ public final class UnprocessedPaths {
 
     public UnprocessedPaths(Value config, RequiredProcessor required) {
         this.required = required;
-        this.pipelines = config.at("service").at("pipelines");
-        this.connectors = config.at("connectors").entriesOrEmpty().keySet();
+        // A user can write a pipeline that looks generated, so none is exempt.
+        this.pipelines = Pipelines.withGenerated(config);
         search();
     }
 
     private void search() {
         Map<Link, List<String>> receiving = new HashMap<>();
         Deque<Step> open = new ArrayDeque<>();
-        for (String pipeline : pipelines.entriesOrEmpty().keySet()) {
+        for (String pipeline : pipelines.ids()) {
             if (required.appliesTo(pipeline)
-                    && !Collections.disjoint(ids(pipeline, "processors"), required.ids())) {
+                    && !Collections.disjoint(
+                            pipelines.get(pipeline).processors(), required.ids())) {
                 continue;
             }
             Step start = new Step(pipeline, required.appliesTo(pipeline));
-            for (String receiver : ids(pipeline, "receivers")) {
-                if (connectors.contains(receiver)) {
+            for (String receiver : pipelines.get(pipeline).receivers()) {
+                if (pipelines.isConnector(receiver)) {
                     receiving
                             .computeIfAbsent(Link.of(receiver, pipeline), _ -> new ArrayList<>())
                             .add(pipeline);
@@ -80,7 +80,7 @@ public final class UnprocessedPaths {
         Set<Map.Entry<Link, Boolean>> followed = new HashSet<>();
         while (!open.isEmpty()) {
             Step from = open.remove();
-            for (String exporter : ids(from.pipeline(), "exporters")) {
+            for (String exporter : pipelines.get(from.pipeline()).exporters()) {
                 Link link = Link.of(exporter, from.pipeline());
                 if (!followed.add(Map.entry(link, from.isRequired()))) {
                     continue;
@@ -104,10 +104,10 @@ public final class UnprocessedPaths {
     /** The pipelines that give such data to a destination, each with its first one. */
     Map<String, String> exports() {
         Map<String, String> exports = new LinkedHashMap<>();
-        for (String pipeline : pipelines.entriesOrEmpty().keySet()) {
+        for (String pipeline : pipelines.ids()) {
             if (leaves(pipeline)) {
-                ids(pipeline, "exporters").stream()
-                        .filter(id -> !connectors.contains(id) && !id.equals(RetryCopy.EXPORTER))
+                pipelines.get(pipeline).exporters().stream()
+                        .filter(pipelines::isDestination)
                         .findFirst()
                         .ifPresent(id -> exports.put(pipeline, id));
             }
@@ -123,9 +123,5 @@ public final class UnprocessedPaths {
             step = previous.getOrDefault(step, step);
         }
         return steps.stream().map(Step::pipeline).toList().reversed();
-    }
-
-    private List<String> ids(String pipeline, String role) {
-        return pipelines.at(pipeline).at(role).textsOrEmpty();
     }
 }

@@ -15,6 +15,7 @@ import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -96,14 +97,7 @@ public final class ChangeScopes {
                     .filter(each -> !kept.contains(each))
                     .forEach(each -> fed.addAll(each.outputs()));
         } while (kept.removeIf(each -> !Collections.disjoint(each.inputs(), fed)));
-        Set<String> names =
-                new HashSet<>(
-                        change.after
-                                .config()
-                                .at("service")
-                                .at("pipelines")
-                                .entriesOrEmpty()
-                                .keySet());
+        Set<String> names = new HashSet<>(Pipelines.of(change.after.config()).ids());
         kept.forEach(each -> names.remove(each.name()));
         return change.after.pipelines().isEmpty() ? Optional.empty() : Optional.of(names);
     }
