@@ -10,7 +10,7 @@ import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ExportNames;
-import dev.myriarch.myrctl.pipeline.PipelineTopology;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.myrctl.pipeline.Replay;
 import java.util.List;
 import java.util.Map;
@@ -128,7 +128,7 @@ public record MeasuredEffect(List<Counts> samples, Value before, Value after) {
      * The one behind a counter has: it takes over the destinations of another.
      */
     private static Map<ComponentSignal, Flow> flows(Replay replay, Replay other) {
-        Set<String> common = new PipelineTopology(other.config()).pipelines();
+        Set<String> common = Pipelines.forReplay(other.config()).ids();
         Map<ComponentSignal, Flow> flows = new TreeMap<>();
         for (Replay.Step step : replay.steps()) {
             if (step.section().equals("exporters")
@@ -186,11 +186,9 @@ public record MeasuredEffect(List<Counts> samples, Value before, Value after) {
     }
 
     private static boolean uses(Value config, ComponentSignal key) {
-        var topology = new PipelineTopology(config);
-        return topology.pipelines().stream()
-                .filter(each -> signal(each).equals(Optional.of(key.signal())))
-                .anyMatch(
-                        each -> topology.listed(each, section(key)).contains(key.component().id()));
+        return Pipelines.forReplay(config).stream()
+                .filter(each -> each.signal().equals(key.signal().text()))
+                .anyMatch(each -> each.listed(section(key)).contains(key.component().id()));
     }
 
     /**

@@ -8,11 +8,11 @@ import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ExportNames;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.myrctl.edit.draft.Draft;
 import dev.myriarch.myrctl.edit.draft.FleetRendering;
 import dev.myriarch.myrctl.edit.preview.TextSamples;
 import dev.myriarch.myrctl.pipeline.PipelineException;
-import dev.myriarch.myrctl.pipeline.PipelineTopology;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import java.util.Collection;
 import java.util.Comparator;
@@ -30,13 +30,13 @@ import java.util.stream.Stream;
 record EditTarget(Draft draft, Value view, String fleet, String pipeline) {
     /** If the draft lacks the pipeline, it prefers one of logs, and one with an exporter. */
     static EditTarget of(Draft draft, String fleet, String pipeline) {
-        PipelineTopology topology = topology(draft);
+        Pipelines topology = topology(draft);
         Comparator<String> preference =
                 Comparator.<String, Boolean>comparing(each -> !each.equals(pipeline))
                         .thenComparing(each -> !each.startsWith("logs"))
                         .thenComparing(each -> each.endsWith(ExportNames.SUFFIX))
                         .thenComparing(each ->
-                                topology.listed(each, "exporters").stream()
+                                topology.get(each).exporters().stream()
                                         .allMatch(id ->
                                                 topology.isConnector(id)
                                                         && !id.endsWith(ExportNames.SUFFIX)))
@@ -45,7 +45,7 @@ record EditTarget(Draft draft, Value view, String fleet, String pipeline) {
                 draft,
                 draft.toValue(),
                 fleet,
-                topology.pipelines().stream().min(preference).orElse(pipeline));
+                topology.ids().stream().min(preference).orElse(pipeline));
     }
 
     EditTarget with(Draft other) {
@@ -53,16 +53,13 @@ record EditTarget(Draft draft, Value view, String fleet, String pipeline) {
     }
 
     EditTarget select(String other) {
-        requireAmong(
-                "the fleet %s has no pipeline".formatted(fleet),
-                other,
-                topology(draft).pipelines());
+        requireAmong("the fleet %s has no pipeline".formatted(fleet), other, topology(draft).ids());
         return new EditTarget(draft, view, fleet, other);
     }
 
     /** Stays in its pipeline if an edit has removed the other. */
     EditTarget preferring(String other) {
-        return topology(draft).pipelines().contains(other) ? select(other) : this;
+        return topology(draft).ids().contains(other) ? select(other) : this;
     }
 
     FleetRendering rendering() {
@@ -128,11 +125,11 @@ record EditTarget(Draft draft, Value view, String fleet, String pipeline) {
                         Value.ofTexts(
                                 snapshot.map(each -> sampleAgents(each, fleet)).orElse(List.of())),
                 "pipeline", Value.of(pipeline),
-                "pipelines", Value.ofTexts(List.copyOf(topology(draft).pipelines())));
+                "pipelines", Value.ofTexts(List.copyOf(topology(draft).ids())));
     }
 
-    private static PipelineTopology topology(Draft draft) {
-        return new PipelineTopology(
+    private static Pipelines topology(Draft draft) {
+        return Pipelines.forReplay(
                 draft.after().map(FleetRendering::config).orElse(Value.ofNull()));
     }
 

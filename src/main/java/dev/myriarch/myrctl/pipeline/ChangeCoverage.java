@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.pipeline;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ExportNames;
 import dev.myriarch.lib.base.names.SourceMark;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.otlp.OtlpSignal;
 import dev.myriarch.myrctl.syslog.SyslogReceiver;
@@ -174,12 +175,12 @@ public final class ChangeCoverage {
 
     /** Some of a counter's processors change only times and grouping, which a replay ignores. */
     private static boolean preparesCounts(Part part, Replay replay) {
-        var topology = new PipelineTopology(replay.config());
+        Pipelines topology = Pipelines.forReplay(replay.config());
         return part.id().endsWith(ExportNames.SUFFIX)
                 && !IsolationRules.type(part.id()).equals("filter")
                 && union(
-                                topology.listed(part.pipeline(), "receivers"),
-                                topology.listed(part.pipeline(), "exporters"))
+                                topology.get(part.pipeline()).receivers(),
+                                topology.get(part.pipeline()).exporters())
                         .anyMatch(id -> id.startsWith("count/") && id.endsWith(ExportNames.SUFFIX));
     }
 
@@ -204,7 +205,7 @@ public final class ChangeCoverage {
     /** Whether the pipeline would get records that the sample has only masked or filtered. */
     private static boolean bypasses(
             String pipeline, PipelineCase.Input.Tapped sample, Value config) {
-        var topology = new PipelineTopology(config);
+        Pipelines topology = Pipelines.forReplay(config);
         return !pipeline.isEmpty()
                 && !sample.passed().isEmpty()
                 && !topology.downstream(sample.pipeline()).contains(pipeline)
@@ -242,8 +243,8 @@ public final class ChangeCoverage {
     }
 
     private static List<Part> changed(Value before, Value after) {
-        var old = new PipelineTopology(before);
-        var now = new PipelineTopology(after);
+        Pipelines old = Pipelines.forReplay(before);
+        Pipelines now = Pipelines.forReplay(after);
         List<Part> parts = new ArrayList<>();
         for (String kind : List.of("receiver", "connector", "exporter")) {
             differing(kind + "s", old, now, side -> side.used(kind + "s"))
@@ -252,38 +253,37 @@ public final class ChangeCoverage {
         old.used("receivers").stream()
                 .filter(id -> !signals(id, old).equals(signals(id, now)))
                 .forEach(id -> parts.add(new Part("receiver", id, "")));
-        for (String name : union(old.pipelines(), now.pipelines()).toList()) {
+        for (String name : union(old.ids(), now.ids()).toList()) {
             if (!wiring(name, old, now).equals(wiring(name, now, old))) {
                 parts.add(Part.ofPipeline(name));
             }
-            differing("processors", old, now, side -> side.listed(name, "processors"))
+            differing("processors", old, now, side -> side.get(name).processors())
                     .forEach(id -> parts.add(new Part("processor", id, name)));
         }
         return parts;
     }
 
-    private static Set<OtlpSignal> signals(String receiver, PipelineTopology topology) {
-        return topology.pipelines().stream()
-                .filter(name -> topology.listed(name, "receivers").contains(receiver))
-                .flatMap(name -> OtlpSignal.ofPipeline(name).stream())
+    private static Set<OtlpSignal> signals(String receiver, Pipelines topology) {
+        return topology.receivingFrom(receiver)
+                .flatMap(each -> OtlpSignal.ofPipeline(each.id()).stream())
                 .collect(Collectors.toSet());
     }
 
     /** The ends of a pipeline, and the order of the processors that it has on both sides. */
-    private static List<?> wiring(String name, PipelineTopology own, PipelineTopology other) {
+    private static List<?> wiring(String name, Pipelines own, Pipelines other) {
         return List.of(
-                Set.copyOf(own.listed(name, "receivers")),
-                Set.copyOf(own.listed(name, "exporters")),
-                own.listed(name, "processors").stream()
-                        .filter(other.listed(name, "processors")::contains)
+                Set.copyOf(own.get(name).receivers()),
+                Set.copyOf(own.get(name).exporters()),
+                own.get(name).processors().stream()
+                        .filter(other.get(name).processors()::contains)
                         .toList());
     }
 
     private static Stream<String> differing(
             String section,
-            PipelineTopology old,
-            PipelineTopology now,
-            Function<PipelineTopology, Collection<String>> members) {
+            Pipelines old,
+            Pipelines now,
+            Function<Pipelines, Collection<String>> members) {
         Collection<String> earlier = members.apply(old);
         Collection<String> later = members.apply(now);
         return union(earlier, later)

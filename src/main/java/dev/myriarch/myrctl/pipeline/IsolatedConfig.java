@@ -2,6 +2,8 @@ package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.fleet.blueprint.collector.HostReferences;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
+import dev.myriarch.lib.base.pipelines.Pipelines.Pipeline;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.otlp.OtlpSignal;
 import dev.myriarch.myrctl.collector.HostReference;
@@ -33,10 +35,9 @@ final class IsolatedConfig {
     private static final String HOST_NAME = "test-host";
 
     private final Value rendered;
-    private final PipelineTopology topology;
+    private final Pipelines topology;
     private final PipelineCase test;
     private final IsolationRules rules;
-    private final Map<String, Value> pipelines;
     private final Map<String, Map<String, Value>> sections = new TreeMap<>();
     private final Map<String, String> environment = new HashMap<>();
 
@@ -47,12 +48,11 @@ final class IsolatedConfig {
     private final Map<OtlpSignal, List<String>> inputs = new EnumMap<>(OtlpSignal.class);
 
     IsolatedConfig(Value config, PipelineCase test, IsolationRules rules) {
-        this.topology = new PipelineTopology(config);
+        this.topology = Pipelines.forReplay(config);
         this.rendered = topology.config();
         this.test = test;
         this.rules = rules;
         this.environment.put("TZ", timeZone(test.setup().timeZone()));
-        this.pipelines = rendered.at("service").at("pipelines").entriesOrEmpty();
         if (Json.write(rendered.at("service").at("pipelines")).contains("${")) {
             throw new PipelineException(
                     "service::pipelines has a reference to the host; a test needs the pipelines written out in the blueprint");
@@ -83,10 +83,10 @@ final class IsolatedConfig {
     }
 
     void addTappedInput(Input.Tapped input, int port) {
-        if (!pipelines.containsKey(input.pipeline())) {
+        if (!topology.ids().contains(input.pipeline())) {
             throw new PipelineException(
                     "there is no pipeline %s; there are: %s"
-                            .formatted(input.pipeline(), String.join(", ", pipelines.keySet())));
+                            .formatted(input.pipeline(), String.join(", ", topology.ids())));
         }
         String id = "otlp/myrctl-" + port;
         section("receivers").put(id, otlpReceiver(port));
@@ -148,18 +148,12 @@ final class IsolatedConfig {
     }
 
     private void feed(String receiver, OtlpSignal signal, String id) {
-        List<String> ofSignal =
-                pipelines.keySet().stream()
-                        .filter(name -> (name + "/").startsWith(signal.text() + "/"))
-                        .toList();
-        List<String> fed =
-                ofSignal.stream()
-                        .filter(name -> topology.listed(name, "receivers").contains(receiver))
-                        .toList();
+        Pipelines ofSignal = topology.only(each -> each.signal().equals(signal.text()));
+        List<String> fed = ofSignal.receivingFrom(receiver).map(Pipeline::id).toList();
         if (fed.isEmpty()) {
             String known =
                     ofSignal.stream()
-                            .flatMap(name -> topology.listed(name, "receivers").stream())
+                            .flatMap(each -> each.receivers().stream())
                             .distinct()
                             .collect(Collectors.joining(", "));
             throw new PipelineException(
@@ -182,7 +176,7 @@ final class IsolatedConfig {
         Map<String, Value> built = new TreeMap<>();
         for (String name : connectedPipelines()) {
             List<String> receivers = new ArrayList<>(feeds.getOrDefault(name, List.of()));
-            topology.listed(name, "receivers").stream()
+            topology.get(name).receivers().stream()
                     .filter(topology::isConnector)
                     .forEach(id -> receivers.add(copy("connectors", id)));
             if (receivers.isEmpty()) {
@@ -190,12 +184,12 @@ final class IsolatedConfig {
                 receivers.add(IDLE);
             }
             List<String> processors =
-                    topology.listed(name, "processors").stream()
+                    topology.get(name).processors().stream()
                             .filter(id -> !test.setup().skippedProcessors().contains(id))
                             .map(id -> copy("processors", id))
                             .toList();
             List<String> ends =
-                    topology.listed(name, "exporters").stream()
+                    topology.get(name).exporters().stream()
                             .map(id ->
                                     topology.isConnector(id)
                                             ? copy("connectors", id)

@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.otlp.OtlpRecords;
 import dev.myriarch.myrctl.collector.CollectorProgram;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
@@ -81,7 +82,7 @@ final class LineReadings {
      * If no pipeline has the receiver, the whole configuration, for an error that names the others.
      */
     private static Value receiverAlone(Value config, String receiver) {
-        if (!new PipelineTopology(config).used("receivers").contains(receiver)) {
+        if (!Pipelines.forReplay(config).used("receivers").contains(receiver)) {
             return config;
         }
         Value pipeline = IsolatedConfig.pipeline(List.of(receiver), List.of(), List.of(EXPORTER));

@@ -2,6 +2,7 @@ package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.pipeline.MaskedValues.MaskStep;
 import dev.myriarch.myrctl.pipeline.ReplayFinding.Kind;
@@ -106,10 +107,8 @@ public final class MaskFindings {
 
     /** Whether a replay can show more than {@link #ofConfig}. */
     public static boolean hasMask(Value config) {
-        return new PipelineTopology(config)
-                .used("processors").stream()
-                        .anyMatch(id ->
-                                MaskSettings.of(id, config.at("processors").at(id)).isPresent());
+        return Pipelines.forReplay(config).used("processors").stream()
+                .anyMatch(id -> MaskSettings.of(id, config.at("processors").at(id)).isPresent());
     }
 
     /** Exporters that get a masked value, and masks that withheld records or were not checked. */
@@ -213,17 +212,16 @@ public final class MaskFindings {
     }
 
     private static List<ReplayFinding> garbled(Value config) {
-        return new PipelineTopology(config)
-                .used("processors").stream()
-                        .flatMap(id ->
-                                GarbledPatterns.in(config.at("processors").at(id)).stream()
-                                        .map(fault ->
-                                                new ReplayFinding(
-                                                        Kind.GARBLED,
-                                                        "",
-                                                        0,
-                                                        "in %s, %s".formatted(id, fault))))
-                        .toList();
+        return Pipelines.forReplay(config).used("processors").stream()
+                .flatMap(id ->
+                        GarbledPatterns.in(config.at("processors").at(id)).stream()
+                                .map(fault ->
+                                        new ReplayFinding(
+                                                Kind.GARBLED,
+                                                "",
+                                                0,
+                                                "in %s, %s".formatted(id, fault))))
+                .toList();
     }
 
     private static Map<Subject, Boolean> matched(Replay replay, MaskedValues values) {
@@ -263,7 +261,7 @@ public final class MaskFindings {
                 step.id().equals("redaction/remove-secrets")
                         ? "transform/remove-secrets"
                         : step.id().replaceFirst("^redaction/", "transform/remove-secrets.");
-        return new PipelineTopology(config).listed(step.pipeline(), "processors").contains(first)
+        return Pipelines.forReplay(config).get(step.pipeline()).processors().contains(first)
                 ? first
                 : step.id();
     }

@@ -2,6 +2,7 @@ package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.redaction.FoundSecret;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
@@ -108,27 +109,25 @@ final class MaskingLoss {
      * A sample from after the processors stays masked, so only the configuration shows the loss.
      */
     private Stream<String> removedMasking(Input.Tapped sample) {
-        var topology = new PipelineTopology(after.config());
+        Pipelines topology = Pipelines.forReplay(after.config());
         Set<String> path = topology.downstream(sample.pipeline());
-        return new PipelineTopology(before.config())
-                .listed(sample.pipeline(), "processors").stream()
-                        .filter(sample.passed()::containsKey)
-                        .filter(id ->
-                                IsolationRules.type(id).equals("redaction")
-                                        || count(MASK, text(settings(before, id))) > 0)
-                        .filter(id ->
-                                after.steps().stream()
-                                        .filter(step -> step.section().equals("processors"))
-                                        .filter(step ->
-                                                path.contains(step.pipeline())
-                                                        || (!step.before().isEmpty()
-                                                                && !topology.pipelines()
-                                                                        .contains(
-                                                                                sample.pipeline())))
-                                        .noneMatch(step ->
-                                                step.id().equals(id)
-                                                        || settings(after, step.id())
-                                                                .equals(settings(before, id))));
+        return Pipelines.forReplay(before.config()).get(sample.pipeline()).processors().stream()
+                .filter(sample.passed()::containsKey)
+                .filter(id ->
+                        IsolationRules.type(id).equals("redaction")
+                                || count(MASK, text(settings(before, id))) > 0)
+                .filter(id ->
+                        after.steps().stream()
+                                .filter(step -> step.section().equals("processors"))
+                                .filter(step ->
+                                        path.contains(step.pipeline())
+                                                || (!step.before().isEmpty()
+                                                        && !topology.ids()
+                                                                .contains(sample.pipeline())))
+                                .noneMatch(step ->
+                                        step.id().equals(id)
+                                                || settings(after, step.id())
+                                                        .equals(settings(before, id))));
     }
 
     private static Value settings(Replay side, String processor) {

@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.otlp.OtlpItem;
 import dev.myriarch.lib.otlp.OtlpSignal;
@@ -43,8 +44,8 @@ final class RecordMarks {
         this.isEnabled =
                 Stream.of("processors", "connectors")
                         .flatMap(section ->
-                                new PipelineTopology(config)
-                                        .used(section).stream().map(config.at(section)::at))
+                                Pipelines.forReplay(config).used(section).stream()
+                                        .map(config.at(section)::at))
                         .noneMatch(each -> Json.write(each).contains("dropped_attributes_count"));
     }
 

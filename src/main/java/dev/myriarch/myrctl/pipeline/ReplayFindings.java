@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.pipeline;
 import dev.myriarch.delivery.rollout.backlog.ExporterConnection;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.pipeline.ReplayFinding.Kind;
 import java.util.ArrayList;
@@ -105,9 +106,8 @@ public final class ReplayFindings {
     private void findDuplicates(Replay before, Replay after) {
         // The parts of a record that unroll splits all have its ID.
         boolean splits =
-                new PipelineTopology(after.config())
-                        .used("processors").stream()
-                                .anyMatch(id -> IsolationRules.type(id).equals("unroll"));
+                Pipelines.forReplay(after.config()).used("processors").stream()
+                        .anyMatch(id -> IsolationRules.type(id).equals("unroll"));
         Predicate<ReplayRecord> hasId = record -> !splits && record.id().isPresent();
         long added = copies(after.records(exporters), hasId);
         for (List<String> destination : destinations(before, before)) {

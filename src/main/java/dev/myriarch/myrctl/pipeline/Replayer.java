@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.otlp.OtlpItem;
 import dev.myriarch.myrctl.collector.CollectorProgram;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
@@ -96,15 +97,14 @@ public final class Replayer {
                                         .toArray(byte[][]::new),
                                 bodies -> reader.ofBodies(List.of(bodies)));
 
-        var topology = new PipelineTopology(config);
+        Pipelines topology = Pipelines.forReplay(config);
         Map<String, RecordSet> exporters = new TreeMap<>();
         topology.used("exporters").forEach(id -> exporters.put(id, exported.apply(id)));
         List<Replay.Step> steps = new ArrayList<>();
-        for (String pipeline : topology.pipelines()) {
+        for (String pipeline : topology.ids()) {
             lines.stream()
                     .filter(each ->
-                            topology.listed(pipeline, "receivers")
-                                    .contains(each.marked().receiver()))
+                            topology.get(pipeline).receivers().contains(each.marked().receiver()))
                     .forEach(each -> steps.add(each.step(pipeline, reader)));
             steps.addAll(probes.steps(pipeline, exported));
         }
@@ -190,9 +190,9 @@ public final class Replayer {
     }
 
     private boolean canRunConnectors(Value config, String pipeline, PipelineCase test) {
-        var topology = new PipelineTopology(config);
+        Pipelines topology = Pipelines.forReplay(config);
         return topology.connected(pipeline).stream()
-                .flatMap(each -> topology.connectors(each).stream())
+                .flatMap(each -> topology.connectors(topology.get(each)))
                 .allMatch(id -> canRun(config, "connectors", id, test));
     }
 
@@ -204,7 +204,7 @@ public final class Replayer {
 
     /** A saved sample lists the processors to skip only for the pipeline that was tapped. */
     private Set<String> unrunnableElsewhere(Value config, PipelineCase test) {
-        var topology = new PipelineTopology(config);
+        Pipelines topology = Pipelines.forReplay(config);
         List<String> tapped =
                 test.inputs().stream()
                         .flatMap(each ->
@@ -217,17 +217,16 @@ public final class Replayer {
                         tapped.isEmpty()
                                 ? Set.of()
                                 : skippingUnrunnable(config, test).setup().skippedProcessors());
-        tapped.forEach(each -> topology.listed(each, "processors").forEach(processors::remove));
+        tapped.forEach(each -> topology.get(each).processors().forEach(processors::remove));
         return processors;
     }
 
     /** Also skips the processors that a test may not run, or that need a value of the host. */
     public PipelineCase skippingUnrunnable(Value config, PipelineCase test) {
         return test.skipping(
-                new PipelineTopology(config)
-                        .used("processors").stream()
-                                .filter(id -> !canRun(config, "processors", id, test))
-                                .collect(Collectors.toSet()));
+                Pipelines.forReplay(config).used("processors").stream()
+                        .filter(id -> !canRun(config, "processors", id, test))
+                        .collect(Collectors.toSet()));
     }
 
     /**
@@ -237,7 +236,7 @@ public final class Replayer {
     public PipelineCase withRawLines(
             CollectorProgram collector, Value base, Value config, PipelineCase test) {
         PipelineCase result = test;
-        for (String id : new PipelineTopology(config).used("receivers")) {
+        for (String id : Pipelines.forReplay(config).used("receivers")) {
             if (IsolationRules.type(id).equals("filelog")
                     && !base.at("receivers").at(id).equals(config.at("receivers").at(id))
                     && canRead(base, id, test)

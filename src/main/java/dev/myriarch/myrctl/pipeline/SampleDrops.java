@@ -5,6 +5,7 @@ import dev.myriarch.delivery.rollout.expectation.ChangeDraft;
 import dev.myriarch.delivery.rollout.expectation.DiffFactors;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.ChangeObject.Drop;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -151,15 +152,11 @@ public final class SampleDrops {
      * record bypasses the receiver's include and exclude settings.
      */
     private static boolean mayRead(Replay replay, String path) {
-        return new PipelineTopology(replay.config())
-                .used("receivers").stream()
-                        .filter(id -> IsolationRules.type(id).equals("filelog"))
-                        .anyMatch(id ->
-                                !(FileSelection.of(
-                                                replay.config().at("receivers").at(id),
-                                                path,
-                                                Map.of())
-                                        instanceof FileSelection.NotRead));
+        return Pipelines.forReplay(replay.config()).used("receivers").stream()
+                .filter(id -> IsolationRules.type(id).equals("filelog"))
+                .anyMatch(id ->
+                        !(FileSelection.of(replay.config().at("receivers").at(id), path, Map.of())
+                                instanceof FileSelection.NotRead));
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.otlp.OtlpRequests;
 import dev.myriarch.lib.otlp.OtlpSignal;
@@ -123,9 +124,9 @@ public record SampleFiles(
 
     /** Those that call other systems, or read a value of the host that has no default. */
     private static List<String> skipped(String pipeline, Value config) {
-        PipelineTopology topology = new PipelineTopology(config);
+        Pipelines topology = Pipelines.forReplay(config);
         return topology.connected(pipeline).stream()
-                .flatMap(each -> topology.listed(each, "processors").stream())
+                .flatMap(each -> topology.get(each).processors().stream())
                 .distinct()
                 .filter(id ->
                         !IsolationRules.isSelfContained(id)

@@ -2,6 +2,7 @@ package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.collector.SettingPath;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
@@ -161,7 +162,7 @@ public record SampleReplay(Input.Tapped sample, Value before, Value after, Set<S
     }
 
     private List<String> processors(Value config) {
-        return new PipelineTopology(config).listed(sample.pipeline(), "processors");
+        return Pipelines.forReplay(config).get(sample.pipeline()).processors();
     }
 
     private List<String> effective(Value config) {

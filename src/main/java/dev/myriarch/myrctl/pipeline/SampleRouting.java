@@ -2,6 +2,7 @@ package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.SourceMark;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.otlp.OtlpItem;
 import dev.myriarch.lib.otlp.OtlpSignal;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
@@ -30,7 +31,7 @@ final class SampleRouting {
     private static final int MAX_REQUESTS = 10;
 
     private final Input.Tapped sample;
-    private final PipelineTopology base;
+    private final Pipelines base;
     private final Map<String, String> references;
     private final boolean hasMarks;
     private final List<String> entries;
@@ -53,16 +54,15 @@ final class SampleRouting {
      */
     SampleRouting(Input.Tapped sample, Value base, Map<String, String> references) {
         this.sample = sample;
-        this.base = new PipelineTopology(base);
+        this.base = Pipelines.forReplay(base);
         this.references = references;
         this.hasMarks = sample.requests().stream().anyMatch(SourceMarking::appearsIn);
-        this.entries =
-                receivers(this.base.listed(sample.pipeline(), "receivers"), this::isTransparent);
+        this.entries = receivers(this.base.get(sample.pipeline()).receivers(), this::isTransparent);
     }
 
     /** A sample from before the processors that has no marks has not passed a marking pipeline. */
     private boolean isTransparent(String pipeline) {
-        return base.listed(pipeline, "processors").stream().allMatch(SampleReplay::isTransparent)
+        return base.get(pipeline).processors().stream().allMatch(SampleReplay::isTransparent)
                 || (!hasMarks
                         && !sample.isProcessed()
                         && new SourceMarking(base.config()).setBy(pipeline).isPresent());
@@ -78,7 +78,7 @@ final class SampleRouting {
             List<String> feeding = listing(base, "exporters", id);
             if (isForward(id) && feeding.stream().allMatch(canCross)) {
                 feeding.stream()
-                        .flatMap(each -> base.listed(each, "receivers").stream())
+                        .flatMap(each -> base.get(each).receivers().stream())
                         .filter(seen::add)
                         .forEach(open::add);
             } else {
@@ -92,12 +92,12 @@ final class SampleRouting {
         return IsolationRules.type(id).equals("forward");
     }
 
-    private List<String> listing(PipelineTopology topology, String key, String id) {
-        return topology.pipelines().stream()
+    private List<String> listing(Pipelines topology, String key, String id) {
+        return topology.ids().stream()
                 .filter(each ->
                         OtlpSignal.ofPipeline(each)
                                 .equals(OtlpSignal.ofPipeline(sample.pipeline())))
-                .filter(each -> topology.listed(each, key).contains(id))
+                .filter(each -> topology.get(each).listed(key).contains(id))
                 .toList();
     }
 
@@ -139,7 +139,7 @@ final class SampleRouting {
      * its way there.
      */
     Input.Tapped withSourceMarks(Value config) {
-        var topology = new PipelineTopology(config);
+        Pipelines topology = Pipelines.forReplay(config);
         Map<List<String>, String> marks = new HashMap<>();
         routes(config, _ -> true)
                 .forEach((entered, kinds) ->
@@ -196,7 +196,7 @@ final class SampleRouting {
             for (String pipeline :
                     pipelines(
                             possible.isEmpty() ? entries : possible,
-                            new PipelineTopology(config),
+                            Pipelines.forReplay(config),
                             canRun)) {
                 byPipeline.computeIfAbsent(pipeline, _ -> new HashSet<>()).add(kind);
             }
@@ -205,7 +205,7 @@ final class SampleRouting {
     }
 
     private Set<String> pipelines(
-            List<String> possible, PipelineTopology topology, Predicate<String> canRun) {
+            List<String> possible, Pipelines topology, Predicate<String> canRun) {
         if (areRemoved(possible, topology)) {
             return Set.of();
         }
@@ -231,8 +231,8 @@ final class SampleRouting {
     }
 
     /** Whether no pipeline has these receivers any more, nor a new one that may replace them. */
-    private boolean areRemoved(List<String> possible, PipelineTopology topology) {
-        return topology.pipelines().contains(sample.pipeline())
+    private boolean areRemoved(List<String> possible, Pipelines topology) {
+        return topology.ids().contains(sample.pipeline())
                 && !possible.isEmpty()
                 && possible.stream().noneMatch(base::isConnector)
                 && topology.used("receivers").stream()

@@ -1,5 +1,7 @@
 package dev.myriarch.myrctl.pipeline;
 
+import dev.myriarch.lib.base.pipelines.Pipelines;
+import dev.myriarch.lib.base.pipelines.Pipelines.Pipeline;
 import dev.myriarch.lib.otlp.OtlpSignal;
 import dev.myriarch.myrctl.pipeline.FleetTraffic.Bytes;
 import dev.myriarch.myrctl.pipeline.FleetTraffic.Reported;
@@ -34,7 +36,7 @@ public final class SavingEstimator {
     private final List<SampleEffect> effects;
     private final SampleReplay replay;
     private final OtlpSignal signal;
-    private final PipelineTopology topology;
+    private final Pipelines topology;
     private final List<Amount> samples;
     private final Amount sample;
     private final List<Double> weights;
@@ -44,7 +46,7 @@ public final class SavingEstimator {
         this.effects = effects;
         this.replay = effects.getFirst().replay();
         this.signal = effects.getFirst().signal();
-        this.topology = new PipelineTopology(replay.before());
+        this.topology = Pipelines.forReplay(replay.before());
         this.samples =
                 effects.stream().map(each -> Amount.of(each.replay().sample().requests())).toList();
         this.sample = samples.stream().reduce(Amount.ZERO, Amount::plus);
@@ -181,12 +183,26 @@ public final class SavingEstimator {
         return new Exporter(exporter.id(), exporter.before(), exporter.after(), rates);
     }
 
+    /** Pipelines that add data of the same signal to what an exporter gets from this one. */
+    static List<String> sharing(Pipelines all, String pipeline, String exporter) {
+        Set<String> own = all.downstream(pipeline);
+        Pipelines others = all.only(each -> !each.id().equals(pipeline));
+        return Pipelines.reach(others.exportingTo(exporter), others::previous).stream()
+                .filter(each ->
+                        !own.contains(each.id())
+                                || !each.receivers().stream().allMatch(all::isConnector))
+                .map(Pipeline::id)
+                .filter(id -> OtlpSignal.ofPipeline(id).equals(OtlpSignal.ofPipeline(pipeline)))
+                .sorted()
+                .toList();
+    }
+
     private Optional<Rates> rates(Exporter exporter, Reported traffic) {
         String id = exporter.id();
         if (exporter.before().records() == 0) {
             return fromReceivers(exporter, traffic);
         }
-        List<String> sharing = topology.sharing(pipeline(), id);
+        List<String> sharing = sharing(topology, pipeline(), id);
         if (!sharing.isEmpty()) {
             notes.add(
                     "%s also gets %s, so this pipeline's part is derived from the records that its receivers accept"
@@ -212,7 +228,7 @@ public final class SavingEstimator {
 
     /** Each receiver gives all its records to each of its pipelines. */
     private Optional<Rates> fromReceivers(Exporter exporter, Reported traffic) {
-        List<String> receivers = topology.listed(pipeline(), "receivers");
+        List<String> receivers = topology.get(pipeline()).receivers();
         if (receivers.stream().anyMatch(topology::isConnector)) {
             return unknown("collectors do not report what a connector passes to the pipeline");
         }
@@ -300,7 +316,7 @@ public final class SavingEstimator {
                     "the sample has fewer than %d records, so a few of them decide the result"
                             .formatted(MIN_RECORDS));
         }
-        List<String> receivers = topology.listed(pipeline(), "receivers");
+        List<String> receivers = topology.get(pipeline()).receivers();
         if (receivers.size() > 1) {
             notes.add(
                     "the pipeline has several sources (%s); one that was idle during the tap is not in the sample"

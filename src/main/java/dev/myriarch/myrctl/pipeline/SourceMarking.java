@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.pipeline;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.MaskNames;
 import dev.myriarch.lib.base.names.SourceMark;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.json.Json;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ record SourceMarking(Value config) {
 
     /** The mark that a pipeline sets, if it does nothing else. */
     Optional<String> setBy(String pipeline) {
-        List<String> processors = new PipelineTopology(config).listed(pipeline, "processors");
+        List<String> processors = Pipelines.forReplay(config).get(pipeline).processors();
         return processors.size() == 1
                 ? action(processors.getFirst(), "upsert")
                         .map(each -> RecordPatterns.text(each.at("value")))
@@ -40,15 +41,13 @@ record SourceMarking(Value config) {
 
     /** Those of a pipeline as they would be without marking. */
     List<String> receivers(String pipeline) {
-        var topology = new PipelineTopology(config);
-        return topology.listed(pipeline, "receivers").stream()
+        Pipelines topology = Pipelines.forReplay(config);
+        return topology.get(pipeline).receivers().stream()
                 .flatMap(id ->
-                        topology.pipelines().stream()
-                                .filter(each ->
-                                        setBy(each).isPresent()
-                                                && topology.listed(each, "exporters").contains(id))
+                        topology.exportingTo(id)
+                                .filter(each -> setBy(each.id()).isPresent())
                                 .findFirst()
-                                .map(each -> topology.listed(each, "receivers").stream())
+                                .map(each -> each.receivers().stream())
                                 .orElseGet(() -> Stream.of(id)))
                 .toList();
     }

@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.function.Function;
 final class StepProbes {
     private static final String SUFFIX = "/myrctl-step-";
 
-    private final PipelineTopology topology;
+    private final Pipelines topology;
     private final Set<String> skipped;
     private final boolean hasForward;
 
@@ -26,7 +27,7 @@ final class StepProbes {
      * @param hasForward whether the collector has that connector
      */
     StepProbes(Value config, Set<String> skipped, boolean hasForward) {
-        this.topology = new PipelineTopology(config);
+        this.topology = Pipelines.forReplay(config);
         this.skipped = skipped;
         this.hasForward = hasForward;
     }
@@ -44,7 +45,7 @@ final class StepProbes {
         }
         Map<String, Value> connectors = new TreeMap<>(original.at("connectors").entriesOrEmpty());
         Map<String, Value> pipelines = new TreeMap<>();
-        topology.pipelines().forEach(name -> split(name, pipelines, connectors));
+        topology.ids().forEach(name -> split(name, pipelines, connectors));
         Map<String, Value> root = new TreeMap<>(original.entriesOrEmpty());
         root.put("connectors", new Value.Mapping(connectors));
         root.put("service", new Value.Mapping(Map.of("pipelines", new Value.Mapping(pipelines))));
@@ -52,8 +53,8 @@ final class StepProbes {
     }
 
     private void split(String name, Map<String, Value> pipelines, Map<String, Value> connectors) {
-        List<String> processors = topology.listed(name, "processors");
-        List<String> receivers = topology.listed(name, "receivers");
+        List<String> processors = topology.get(name).processors();
+        List<String> receivers = topology.get(name).receivers();
         for (int passed = 0; passed <= processors.size(); passed++) {
             String part = name + SUFFIX + passed;
             List<String> own = processors.subList(Math.max(0, passed - 1), passed);
@@ -62,7 +63,7 @@ final class StepProbes {
                 exporters.add(part);
             }
             if (passed == processors.size()) {
-                exporters.addAll(topology.listed(name, "exporters"));
+                exporters.addAll(topology.get(name).exporters());
             } else {
                 connectors.put("forward/" + part, Value.emptyMapping());
                 exporters.add("forward/" + part);
@@ -90,7 +91,7 @@ final class StepProbes {
                                 "the collector lacks the forward connector, which myrctl needs to observe a step");
         List<Replay.Step> steps = new ArrayList<>();
         RecordSet before = exported.apply(pipeline + SUFFIX + 0);
-        for (String id : topology.listed(pipeline, "processors")) {
+        for (String id : topology.get(pipeline).processors()) {
             RecordSet after =
                     canChangeRecords(id)
                             ? exported.apply(pipeline + SUFFIX + (steps.size() + 1))
@@ -100,7 +101,7 @@ final class StepProbes {
             steps.add(new Replay.Step(pipeline, "processors", id, before, after, notRun));
             before = after;
         }
-        for (String id : topology.listed(pipeline, "exporters")) {
+        for (String id : topology.get(pipeline).exporters()) {
             steps.add(new Replay.Step(pipeline, "exporters", id, before, before, unobserved));
         }
         return steps;

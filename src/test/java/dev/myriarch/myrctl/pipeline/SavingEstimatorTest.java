@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.otlp.OtlpSize;
 import dev.myriarch.lib.yaml.YamlLimits;
@@ -57,7 +58,7 @@ final class SavingEstimatorTest {
 
     private static SampleReplay replay(boolean isProcessed, Value before, Value after) {
         List<String> passed =
-                isProcessed ? new PipelineTopology(before).listed("logs", "processors") : List.of();
+                isProcessed ? Pipelines.forReplay(before).get("logs").processors() : List.of();
         return new SampleReplay(
                 new Input.Tapped(
                         "logs",
@@ -193,22 +194,30 @@ final class SavingEstimatorTest {
         String own =
                 "logs: {receivers: [in], exporters: [forward]}, logs/next: {receivers: [forward], exporters: [out]}";
 
-        assertThat(new PipelineTopology(config(own, "")).sharing("logs", "out")).isEmpty();
-        assertThat(new PipelineTopology(config(own, "")).sharing("logs/next", "out")).isEmpty();
+        assertThat(SavingEstimator.sharing(Pipelines.forReplay(config(own, "")), "logs", "out"))
+                .isEmpty();
         assertThat(
-                        new PipelineTopology(
+                        SavingEstimator.sharing(
+                                Pipelines.forReplay(config(own, "")), "logs/next", "out"))
+                .isEmpty();
+        assertThat(
+                        SavingEstimator.sharing(
+                                Pipelines.forReplay(
                                         config(
                                                 own
                                                         + ", logs/b: {receivers: [b], exporters: [forward]}",
-                                                ""))
-                                .sharing("logs", "out"))
+                                                "")),
+                                "logs",
+                                "out"))
                 .containsExactly("logs/b");
         assertThat(
-                        new PipelineTopology(
+                        SavingEstimator.sharing(
+                                Pipelines.forReplay(
                                         config(
                                                 own.replace("[forward], exp", "[forward, b], exp"),
-                                                ""))
-                                .sharing("logs", "out"))
+                                                "")),
+                                "logs",
+                                "out"))
                 .containsExactly("logs/next");
     }
 

@@ -7,8 +7,8 @@ import dev.myriarch.delivery.rollout.graph.GraphDiff;
 import dev.myriarch.delivery.rollout.graph.Topology;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.RetryCopy;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.myrctl.CommandRun;
-import dev.myriarch.myrctl.pipeline.PipelineTopology;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -92,7 +92,8 @@ final class RetryCopyTest {
         assertThat(run("fix")).isEqualTo("nothing to change\n");
         assertThat(GraphDiff.of(new Topology(before), new Topology(after)).changes()).isEmpty();
         assertThat(PipelineReader.read(after)).isEqualTo(PipelineReader.read(before));
-        assertThat(new PipelineTopology(after)).isEqualTo(new PipelineTopology(before));
+        assertThat(Pipelines.forReplay(after).config())
+                .isEqualTo(Pipelines.forReplay(before).config());
     }
 
     @Test

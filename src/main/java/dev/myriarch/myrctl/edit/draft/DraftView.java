@@ -11,8 +11,8 @@ import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ExportNames;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.myrctl.fix.SourceFile;
-import dev.myriarch.myrctl.pipeline.PipelineTopology;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -98,12 +98,11 @@ record DraftView(
 
     /** The receivers whose data reaches a pipeline, to which a step can be limited. */
     private List<String> sources(String pipeline) {
-        var topology = new PipelineTopology(files.rendering().config());
-        String signal = pipeline.split("/", 2)[0];
-        return topology.pipelines().stream()
-                .filter(each -> each.split("/", 2)[0].equals(signal))
-                .filter(each -> topology.downstream(each).contains(pipeline))
-                .flatMap(each -> topology.listed(each, "receivers").stream())
+        Pipelines topology = Pipelines.forReplay(files.rendering().config());
+        return topology.stream()
+                .filter(each -> each.signal().equals(topology.get(pipeline).signal()))
+                .filter(each -> topology.downstream(each.id()).contains(pipeline))
+                .flatMap(each -> each.receivers().stream())
                 .filter(id -> !topology.isConnector(id))
                 .distinct()
                 .sorted()

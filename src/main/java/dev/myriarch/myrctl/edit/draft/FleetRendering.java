@@ -15,7 +15,7 @@ import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.validate.SelectorAgent;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.RetryCopy;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import java.util.HashMap;
@@ -84,7 +84,7 @@ public record FleetRendering(
                                 .toValue()
                         : Value.ofNull();
         return new FleetRendering(
-                snapshot, fleet, sample, agent, result, RetryCopy.without(config));
+                snapshot, fleet, sample, agent, result, Pipelines.of(config).config());
     }
 
     FleetRendering requireRendered() {

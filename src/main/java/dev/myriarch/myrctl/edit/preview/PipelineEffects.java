@@ -1,11 +1,11 @@
 package dev.myriarch.myrctl.edit.preview;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.otlp.OtlpRecords;
 import dev.myriarch.lib.otlp.OtlpSignal;
 import dev.myriarch.myrctl.edit.draft.PipelineItem;
 import dev.myriarch.myrctl.pipeline.PipelineException;
-import dev.myriarch.myrctl.pipeline.PipelineTopology;
 import dev.myriarch.myrctl.pipeline.RecordChange;
 import dev.myriarch.myrctl.pipeline.RecordPairing;
 import dev.myriarch.myrctl.pipeline.RecordSet;
@@ -141,7 +141,7 @@ public record PipelineEffects(
                 total(
                         own.stream().filter(each -> !each.section().equals("receivers")).toList(),
                         pipeline);
-        var topology = new PipelineTopology(replay.config());
+        Pipelines topology = Pipelines.forReplay(replay.config());
         List<RecordSet> received =
                 replay.steps().stream()
                         .filter(each ->
@@ -204,14 +204,13 @@ public record PipelineEffects(
 
     /** Empty where the way branches, other data joins it, or it is a cycle. */
     private static Optional<Replay.Step> end(Replay replay, Replay.Step connector) {
-        var topology = new PipelineTopology(replay.config());
+        Pipelines topology = Pipelines.forReplay(replay.config());
         List<Replay.Step> exporters =
                 replay.steps().stream().filter(each -> each.section().equals("exporters")).toList();
         List<Replay.Step> next =
                 exporters.stream()
                         .filter(each ->
-                                topology.listed(each.pipeline(), "receivers")
-                                        .contains(connector.id()))
+                                topology.get(each.pipeline()).receivers().contains(connector.id()))
                         .toList();
         boolean isOnlyWay =
                 topology.isConnector(connector.id())
@@ -220,7 +219,7 @@ public record PipelineEffects(
                                         .filter(each -> each.id().equals(connector.id()))
                                         .count()
                                 == 1
-                        && topology.listed(next.getFirst().pipeline(), "receivers").size() == 1
+                        && topology.get(next.getFirst().pipeline()).receivers().size() == 1
                         && !topology.downstream(next.getFirst().pipeline())
                                 .contains(connector.pipeline());
         return isOnlyWay

@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.edit.preview;
 import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.lib.base.TextException;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.json.JsonException;
 import dev.myriarch.lib.otlp.OtlpItem;
@@ -14,7 +15,6 @@ import dev.myriarch.myrctl.pipeline.IsolationRules;
 import dev.myriarch.myrctl.pipeline.OtlpJson;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
 import dev.myriarch.myrctl.pipeline.PipelineException;
-import dev.myriarch.myrctl.pipeline.PipelineTopology;
 import dev.myriarch.myrctl.syslog.SyslogMessages;
 import dev.myriarch.myrctl.syslog.SyslogReceiver;
 import java.io.IOException;
@@ -66,11 +66,11 @@ public record TextSamples(Value config, String pipeline) {
     }
 
     private List<String> receivers(OtlpSignal signal, String preferredType) {
-        var topology = new PipelineTopology(config);
-        return topology.pipelines().stream()
-                .filter(each -> OtlpSignal.ofPipeline(each).equals(Optional.of(signal)))
-                .filter(each -> topology.downstream(each).contains(pipeline))
-                .flatMap(each -> topology.listed(each, "receivers").stream())
+        Pipelines topology = Pipelines.forReplay(config);
+        return topology.stream()
+                .filter(each -> each.signal().equals(signal.text()))
+                .filter(each -> topology.downstream(each.id()).contains(pipeline))
+                .flatMap(each -> each.receivers().stream())
                 .filter(id -> !topology.isConnector(id))
                 .distinct()
                 .sorted(Comparator.comparing(id -> !IsolationRules.type(id).equals(preferredType)))

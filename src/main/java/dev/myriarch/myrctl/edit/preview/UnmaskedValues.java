@@ -5,10 +5,10 @@ import dev.myriarch.delivery.catalogue.SensitiveValues.Found;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ExportNames;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.myrctl.edit.search.MaskOffer;
 import dev.myriarch.myrctl.edit.search.SuspectValues;
 import dev.myriarch.myrctl.edit.search.SuspectValues.Suspect;
-import dev.myriarch.myrctl.pipeline.PipelineTopology;
 import dev.myriarch.myrctl.pipeline.RecordSet;
 import dev.myriarch.myrctl.pipeline.Replay;
 import dev.myriarch.myrctl.pipeline.ReplayRecord;
@@ -35,14 +35,14 @@ final class UnmaskedValues {
 
     private final Replay replay;
     private final UnaryOperator<String> hide;
-    private final PipelineTopology topology;
+    private final Pipelines topology;
     private final Map<RecordSet, List<Found>> searched = new HashMap<>();
     private final List<PreviewFinding> findings = new ArrayList<>();
 
     private UnmaskedValues(Replay replay, UnaryOperator<String> hide) {
         this.hide = hide;
         this.replay = replay;
-        this.topology = new PipelineTopology(replay.config());
+        this.topology = Pipelines.forReplay(replay.config());
     }
 
     /**
@@ -50,7 +50,7 @@ final class UnmaskedValues {
      */
     static List<PreviewFinding> of(Replay replay, UnaryOperator<String> hide) {
         var search = new UnmaskedValues(replay, hide);
-        search.topology.pipelines().forEach(search::searchPipeline);
+        search.topology.ids().forEach(search::searchPipeline);
         return List.copyOf(search.findings);
     }
 
@@ -168,7 +168,7 @@ final class UnmaskedValues {
             return pipeline;
         }
         List<String> feeding =
-                topology.pipelines().stream()
+                topology.ids().stream()
                         .filter(each -> !each.endsWith(ExportNames.SUFFIX))
                         .filter(each -> type(each).equals(type(pipeline)))
                         .filter(each -> topology.downstream(each).contains(pipeline))
