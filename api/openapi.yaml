@@ -8847,8 +8847,9 @@ components:
         state:
           type: string
           description: >-
-            unproven if no agent failed and none showed data flowing; volume_drop until an operator
-            accepts it, then accepted; failed also while another finding pauses the rollout
+            unproven if no agent failed and none showed data flowing, or a changed series is too noisy
+            to judge; volume_drop until an operator accepts it, then accepted; failed also while
+            another finding pauses the rollout
           enum: [pending, checking, passed, unproven, failed, volume_drop, accepted]
         text: {type: string, description: One human-readable sentence}
         findings:

@@ -175,6 +175,12 @@ final class DataFlowBodies {
         if (wave.counts().of(TargetStatus.VERIFYING) > 0 && rollout.state().status().isLive()) {
             return new State("checking", "waiting for reports from after the change");
         }
+        if (passed > 0 && hasNoisySeries(rollout)) {
+            return new State(
+                    "unproven",
+                    "no fault on %s, but a series that the rollout changes is too noisy to judge"
+                            .formatted(Plural.of(passed + unproven, "agent")));
+        }
         if (passed > 0) {
             return new State(
                     "passed",
@@ -185,6 +191,13 @@ final class DataFlowBodies {
         return unproven > 0
                 ? new State("unproven", "no agent showed that data flows with the change")
                 : new State("pending", "no agent has been checked");
+    }
+
+    /** Such a doubt names no wave and lasts for the whole rollout, so it counts for every wave. */
+    private static boolean hasNoisySeries(Rollout rollout) {
+        return rollout.analysis().stream()
+                .flatMap(each -> each.doubts().stream())
+                .anyMatch(Analysis.Doubt::isNoise);
     }
 
     private static String name(FindingCode pausing) {

@@ -55,6 +55,22 @@ final class DataFlowBodiesTest {
         assertThat(states(accepted)).containsExactly("passed", "passed", "passed", "pending");
     }
 
+    @ParameterizedTest
+    @CsvSource({"NOISE, unproven", "DECLARED_IDLE, passed"})
+    void noWaveHasPassedWhileAChangedSeriesIsTooNoisy(Analysis.Doubt.Cause cause, String state) {
+        Analysis begun = Analysis.begin(AT, List.of());
+        var analysis =
+                new Analysis(
+                        begun.schedule(),
+                        begun.progress(),
+                        begun.release(),
+                        List.of(),
+                        Set.of(),
+                        List.of(new Analysis.Doubt(Optional.of("part"), "text", cause)));
+
+        assertThat(states(rollout(analysis))).containsExactly(state, state, state, "pending");
+    }
+
     @Test
     void aFallIsASavingOnlyOnceItsFindingIsAccepted() {
         CheckFinding open = inSecondWave(FindingCode.VANISHED);
@@ -74,8 +90,12 @@ final class DataFlowBodiesTest {
                 new CheckFinding.Extent(1, AT, 1, List.of()));
     }
 
-    /** Of three waves whose agents have succeeded, and one that has not begun. */
     private static Rollout rollout(CheckFinding finding) {
+        return rollout(Analysis.begin(AT, List.of(finding)));
+    }
+
+    /** Of three waves whose agents have succeeded, and one that has not begun. */
+    private static Rollout rollout(Analysis analysis) {
         return new Rollout(
                 new RolloutId(new UUID(0, 1)),
                 new Rollout.Change(RolloutKind.CONFIG, "f", "a", "b"),
@@ -88,11 +108,14 @@ final class DataFlowBodiesTest {
                         succeeded("second"),
                         succeeded("third"),
                         Rollout.Wave.planned("last", false, WaveStatus.PENDING)),
-                Optional.of(Analysis.begin(AT, List.of(finding))));
+                Optional.of(analysis));
     }
 
     private static List<String> states(CheckFinding finding) {
-        Rollout rollout = rollout(finding);
+        return states(rollout(finding));
+    }
+
+    private static List<String> states(Rollout rollout) {
         return rollout.waves().stream()
                 .map(wave -> DataFlowBodies.of(rollout, wave, DataFlowRules.DEFAULT).state())
                 .toList();
