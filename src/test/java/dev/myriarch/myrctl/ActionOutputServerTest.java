@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an action prints for a given response of the server. */
@@ -93,6 +94,29 @@ final class ActionOutputServerTest {
                 .startsWith("myrctl: resume was rejected: ")
                 .doesNotContain("vanished:b");
         assertThat(run.err().contains("vanished:c")).isEqualTo(secondRead == 200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "top, true",
+        "top fleet gateways, true",
+        "top agents --fleet gateways, true",
+        "top fleet web, false"
+    })
+    void topWarnsOfAShownFleetThatHasStoppedExporting(String command, boolean isShown)
+            throws IOException {
+        String history =
+                """
+                {"fleets": [{"fleet": "gateways", "revisionStatus":
+                  {"warnings": [{"code": "export_stopped", "text": "it exports no traces"}]}}]}
+                """;
+        CommandRun run =
+                run(head -> head.contains("/fleet-history") ? history : "{}", command, _ -> 200);
+
+        assertThat(run.exitCode()).as(run.transcript()).isZero();
+        assertThat(run.out()).doesNotContain("warning");
+        assertThat(run.err().contains("warning: fleet gateways: it exports no traces\n"))
+                .isEqualTo(isShown);
     }
 
     @Test

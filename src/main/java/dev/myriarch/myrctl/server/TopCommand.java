@@ -107,6 +107,11 @@ public final class TopCommand implements Callable<Integer> {
             throw CommandException.trouble("--fleet applies only to \"myrctl top agents\"");
         }
         try (RestClient server = options.connect(cli)) {
+            if (one == null || !isAgents) {
+                // A fleet that has stopped exporting counts no dropped data.
+                String only = isAgents ? fleet : one;
+                new WarningPrinter(cli).query(server, each -> only == null || only.equals(each));
+            }
             if (one == null && isAgents) {
                 print(
                         busiestAgents(server),

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Prints each warning of the server's statuses once, to standard error. Confined to one thread. */
 final class WarningPrinter {
@@ -42,6 +43,10 @@ final class WarningPrinter {
      * @param fleet may be empty
      */
     void query(RestClient server, String fleet) {
+        query(server, fleet::equals);
+    }
+
+    void query(RestClient server, Predicate<String> includesFleet) {
         dueAt = System.nanoTime() + POLL_INTERVAL.toNanos();
         try {
             Value overview =
@@ -49,7 +54,7 @@ final class WarningPrinter {
                             Operation.LIST_FLEET_HISTORY,
                             Map.of(),
                             List.of(new RestClient.Parameter("limit", "1")));
-            print(WarningText.ofOverview(overview, fleet::equals));
+            print(WarningText.ofOverview(overview, includesFleet));
         } catch (RemoteException _) {
             // An earlier release lacks the route, and the command's own request reports other
             // errors.
