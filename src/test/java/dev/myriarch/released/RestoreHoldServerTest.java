@@ -114,6 +114,15 @@ final class RestoreHoldServerTest {
         Value stop = server.api().get("/stats/overview").at("server").at("readOnly");
         assertThat(stop.at("restoreHold")).isEqualTo(Value.of(true));
         assertThat(ApiClient.text(stop, "reason")).contains(COMMAND);
+        for (String list : List.of("/agents", "/fleets")) {
+            assertThat(server.items(list))
+                    .as(list)
+                    .isNotEmpty()
+                    .allSatisfy(
+                            each -> assertThat(each.toString()).contains("restore_hold", COMMAND));
+        }
+        assertThat(server.api().get("/fleet-history").at("warnings").toString())
+                .contains("restore_hold", COMMAND);
         assertThat(server.get("/metrics").body())
                 .asString(StandardCharsets.UTF_8)
                 .contains("myriarch_restore_hold 1", "myriarch_read_only 0");
