@@ -60,7 +60,8 @@ final class ChangeProblemPgTest {
         assertThat(suspects(next)).containsExactly(bad);
         assertThat(text(recommended(next), "kind")).isEqualTo("undo");
         assertThat(text(recommended(next), "consequence"))
-                .contains("and any later ones", "is pinned: it gets no new");
+                .contains("and any later ones", "is pinned: it gets no new")
+                .doesNotContain("queued");
         String key = text(next, "problem.key");
         assertThat(text(next("web-production"), "problem.key")).isEqualTo(key);
         Value rollout = world.leader().get("/rollouts/" + text(next, "problem.rolloutId"));
@@ -81,6 +82,8 @@ final class ChangeProblemPgTest {
         Value next = next("web-staging");
         assertThat(suspects(next)).as(Json.write(next)).containsExactly(bad);
         assertThat(text(recommended(next), "commit.sha")).startsWith(bad);
+        assertThat(text(recommended(next), "consequence"))
+                .endsWith("loses what it has queued in memory");
         assertThat(text(next, "text")).isEqualTo(text(next, "problem.title"));
         assertThat(status("web-staging"))
                 .containsSubsequence(
@@ -204,6 +207,8 @@ final class ChangeProblemPgTest {
                 .endsWith("the destination may be down");
         assertThat(suspects(next)).isEmpty();
         assertThat(text(recommended(next), "kind")).isEqualTo("wait");
+        assertThat(text(recommended(next), "consequence"))
+                .contains("drop data once their queues are full");
     }
 
     @Test

@@ -154,7 +154,8 @@ final class CommitStatesTest {
 
         assertThat(step.text()).endsWith("the destination may be down");
         assertThat(kinds(step)).startsWith(NextAnswer.Kind.WAIT, NextAnswer.Kind.UNDO);
-        assertThat(step.answers().get(1).when()).isEqualTo("it is up, and \"second\" is bad");
+        assertThat(step.answers().get(1).when())
+                .isEqualTo("the destination is up, and \"second\" is bad");
         NextStep paused =
                 choose(
                         Code.ROLLOUT_PAUSED,
@@ -164,12 +165,12 @@ final class CommitStatesTest {
                         Fact.FAILED_HOSTS);
         assertThat(paused.answers().getFirst().text()).contains("then try the failed hosts again");
         assertThat(step.answers().getFirst().when()).contains("has only just come back");
-        assertThat(paused.answers().getFirst().when()).isEqualTo("it is down");
+        assertThat(paused.answers().getFirst().when()).isEqualTo("the destination is down");
         NextStep withoutFailedHosts =
                 choose(Code.ROLLOUT_PAUSED, "paused", revision, Fact.RETRYABLE_EXPORT);
         assertThat(withoutFailedHosts.answers().getFirst().when()).contains("only just come back");
         assertThat(paused.answers())
-                .filteredOn(each -> each.when().startsWith("it was down and has recovered"))
+                .filteredOn(each -> each.when().startsWith("the destination has recovered"))
                 .map(NextAnswer::kind)
                 .containsExactly(NextAnswer.Kind.RETRY);
     }

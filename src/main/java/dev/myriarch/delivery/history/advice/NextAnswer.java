@@ -56,25 +56,6 @@ public record NextAnswer(
             String revision,
             Optional<RolloutId> rollout) {}
 
-    /** What it leads to if it is recommended for a {@link ChangeProblem}. */
-    public Optional<String> consequence() {
-        return Optional.ofNullable(
-                switch (kind) {
-                    case UNDO ->
-                            "fleet %s returns to its last good configuration, without this commit and any later ones, and is pinned: it gets no new configuration until Git has a fix"
-                                    .formatted(arguments.fleet());
-                    case ROLLBACK -> "the changed hosts return to what they ran before";
-                    case GIT_REVERT ->
-                            "Git no longer has the change, so no later rollout brings it back";
-                    case FIX -> "the hosts stay as they are until that commit rolls out";
-                    case MANUAL -> "the fault stays until you have done that";
-                    case RETRY -> "the failed hosts get the change again";
-                    case WAIT ->
-                            "the collectors retry for as long as their settings and queues allow; an undo would restart them, and they lose what they have queued in memory";
-                    default -> null;
-                });
-    }
-
     /** Whether it takes the change back or corrects it, as opposed to letting it go on. */
     boolean isRepair() {
         return List.of(Kind.UNDO, Kind.ROLLBACK, Kind.GIT_REVERT, Kind.FIX, Kind.MANUAL)

@@ -232,7 +232,7 @@ final class RolloutQuestions {
 
     private String whenToRetry() {
         if (mayBeOutage()) {
-            return "it was down and has recovered, or you have repaired the hosts";
+            return "the destination has recovered, or you have repaired the hosts";
         }
         return reason.has(Fact.ACCEPTED_LOSS)
                 ? "the accepted loss is their only fault"
@@ -379,13 +379,9 @@ final class RolloutQuestions {
                 "wait for the exports to recover"
                         + (needsRetry ? ", then try the failed hosts again" : "");
         if (mayBeOutage()) {
-            answers.replaceAll(each -> each.onlyIf("it is up, and " + each.when()));
-            answers.addFirst(
-                    at.plain(Kind.WAIT, wait + "; changing the collectors would not help")
-                            .onlyIf(
-                                    needsRetry
-                                            ? "it is down"
-                                            : "it is down, or has only just come back"));
+            answers.replaceAll(each -> each.onlyIf("the destination is up, and " + each.when()));
+            String orBack = needsRetry ? "" : ", or has only just come back";
+            answers.addFirst(at.plain(Kind.WAIT, wait).onlyIf("the destination is down" + orBack));
         } else if (reason.has(Fact.RETRYABLE_EXPORT)) {
             answers.add(
                     at.plain(Kind.WAIT, wait)

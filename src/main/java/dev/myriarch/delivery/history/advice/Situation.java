@@ -40,6 +40,7 @@ record Situation(
         return new ChangeProblem(
                 title.formatted(change, fleet),
                 isFailure,
+                reason.has(Fact.RETRYABLE_EXPORT),
                 fleet,
                 fault(),
                 suspects,

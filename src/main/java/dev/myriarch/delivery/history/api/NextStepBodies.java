@@ -53,7 +53,7 @@ public final class NextStepBodies {
                 arguments.rollout().map(RolloutId::uuid),
                 recommended.map(_ -> true),
                 recommended
-                        .filter(_ -> step.problem().isPresent())
-                        .flatMap(NextAnswer::consequence));
+                        .flatMap(_ -> step.problem())
+                        .flatMap(each -> each.consequenceOf(answer)));
     }
 }
