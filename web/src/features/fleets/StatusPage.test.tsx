@@ -88,6 +88,7 @@ it('shows what a rollout waits for if the banner does not say it', async () => {
   const detail = await get('/fleets/{name}', { path: { name: STAGING } });
   Object.assign(detail.status.revisionStatus?.reason ?? {}, {
     code: 'rollout',
+    next: { kind: 'wait', text: 'wait for the rollout', answers: [] },
     rolloutId: rollout?.id,
   });
   api.override('/rollouts', { status: 200, body: { items: [rollout], total: 1 } });

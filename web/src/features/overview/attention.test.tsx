@@ -134,3 +134,12 @@ it('makes one item of a stop of exports and the commit that a check blames for i
     { tone: 'failed', text: `Fleet ${PRODUCTION}: no logs exported` },
   ]);
 });
+
+it('says what is at stake when a running rollout waits for an answer', async () => {
+  const details = ['web-1 already has the edit, and can lose its queue'];
+  const reason = { code: 'rollout', text: 'the rollout waits', details, next: QUESTION };
+  const items = await itemsOfFleets({
+    [STAGING]: { reason, state: 'rolling_out', commitsBehind: 1 },
+  });
+  expect(items).toMatchObject([{ details: `The rollout waits: ${details[0]}` }]);
+});

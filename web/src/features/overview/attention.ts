@@ -17,7 +17,7 @@ import {
   isHeldBack,
   placedMessage,
 } from '../../shared/lib/gitops';
-import { hasSuspect, revisionWord } from '../../shared/lib/history';
+import { findingOf, hasSuspect, revisionWord } from '../../shared/lib/history';
 import { listText, plural } from '../../shared/lib/numbers';
 import { headlineOf, listedStatus, needsPerson } from '../../shared/lib/rollouts';
 import { sentence } from '../../shared/lib/sentence';
@@ -174,7 +174,7 @@ function changeItems(
         id: `fleet ${fleet}`,
         tone,
         text: `Fleet ${fleet}: ${word.toLowerCase()}`,
-        details: reason && sentence(reason.text),
+        details: reason && sentence([reason.text, findingOf(reason)].filter(Boolean).join(': ')),
         ...fleetPage(fleet),
       };
       items.push(item);

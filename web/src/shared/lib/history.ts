@@ -41,7 +41,9 @@ export function entryStatus({ commitState, state, well, reason }: HistoryEntry):
   return commitState === 'in_effect' && faulty ? { ...status, tone: faultOf(reason).tone } : status;
 }
 
+/** A running rollout has a question only while it waits, and its first detail says for what. */
 const FAULTS: HistoryReason['code'][] = [
+  'rollout',
   'regression',
   'rollout_paused',
   'stopped_rollout',
