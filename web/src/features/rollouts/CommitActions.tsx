@@ -2,7 +2,7 @@ import type { CommitDetail } from '../../shared/api/types';
 import { useActions } from '../../shared/recovery/useActions';
 
 /**
- * Undo while a fleet has the commit or will get it, and Promote while it waits and has not failed.
+ * Undo while a fleet has the commit or will get it, and Promote while it waits and nothing speaks against it.
  * Accept needs a failure, so the next step of that fleet has it.
  */
 export function CommitActions({ sha, detail }: { sha: string; detail: CommitDetail }) {
@@ -25,8 +25,10 @@ export function CommitActions({ sha, detail }: { sha: string; detail: CommitDeta
       answers.some((answer) => answer.kind === 'undo' && answer.commit?.sha === sha),
   );
   const isSuspect = fleetStates.some(
-    ({ next: { problem } }) =>
-      problem?.severity === 'failed' && problem.commits.some((each) => each.sha === sha),
+    ({ next: { problem, answers } }) =>
+      problem?.commits.some((each) => each.sha === sha) &&
+      (problem.severity === 'failed' ||
+        answers.some(({ kind, recommended }) => recommended && kind === 'undo')),
   );
   return (
     <>

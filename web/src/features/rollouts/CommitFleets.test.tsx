@@ -7,6 +7,7 @@ import {
   PRODUCTION,
   QUESTION,
   STAGING,
+  STOPPED,
   URGENT,
 } from '../../../test-support/fake-api/history.mjs';
 import { renderPage } from '../../../test-support/render';
@@ -111,6 +112,28 @@ it.each([
   fireEvent.click(await usableButton(button));
   const { options } = screen.getByLabelText<HTMLSelectElement>('Fleet');
   expect([...options].map(({ value }) => value)).toEqual(['', ...offered]);
+});
+
+it.each([
+  ['its undo is recommended', STOPPED.answers, false],
+  ['the server recommends nothing', QUESTION.answers, true],
+])('offers Promote for a paused commit, or not, if %s', async (_, answers, isOffered) => {
+  const problem = STOPPED.problem && { ...STOPPED.problem, severity: 'attention' as const };
+  await show(({ commit }) => ({
+    commit: {
+      ...commit,
+      commits: [URGENT, BAD].map((one) => ({
+        ...one,
+        revision: URGENT.sha,
+        fleets: [STAGING, PRODUCTION],
+      })),
+    },
+    stages: [{ stage: 2, visible: true, after: [STAGING], fleetName: PRODUCTION, state: 'held' }],
+    fleetStates: [
+      { ...state(STAGING, 'stopped'), next: { ...QUESTION, answers, ...(problem && { problem }) } },
+    ],
+  }));
+  expect(screen.queryByText('Promote…') !== null).toBe(isOffered);
 });
 
 it('shows the next step of a blocked commit, and no action on it', async () => {
