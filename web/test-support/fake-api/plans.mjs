@@ -49,7 +49,7 @@ export function commitPlan(verb, named) {
           fleet,
           method: 'accept',
           summary,
-          failures: ['filter/debug passes 60% of logs'],
+          failures: ['filter/debug passes 60% of logs; the matching declaration is {factor: 0.6}'],
           laterFleets: [PRODUCTION],
         };
       }

@@ -94,11 +94,12 @@ it('states a loss once, with its hosts, a chart and no default answer', async ()
 it.each([
   'the matching declaration is',
   'if that is intended, commit a Change that expects', // in findings that a release has stored
-])('shows "%s" below the title', async (words) => {
+])('folds "%s" below the title', async (words) => {
   const text = `otlp: logs fell; ${words} {factor: 0.7}`;
   const { state } = await show(PAUSED, () => ({ analysis: analysis([{ ...fall('otlp'), text }]) }));
   within(state).getByText('otlp: logs fell');
-  within(state).getByText(`${words} {factor: 0.7}`, { exact: false });
+  const declaration = within(state).getByText(`${words} {factor: 0.7}`, { exact: false });
+  expect(declaration.closest('details')?.open).toBe(false);
 });
 
 it('leads with the wave and the chart of a failed wave check', async () => {

@@ -1,6 +1,9 @@
 import { useRefusal } from '../../shared/api/permissions';
 import type { Rollout } from '../../shared/api/types';
 import { CommitName } from '../../shared/history/Commits';
+import history from '../../shared/history/History.module.css';
+import { splitDeclaration } from '../../shared/lib/declaration';
+import { sentence } from '../../shared/lib/sentence';
 import { RunbookLink } from '../../shared/ui/RunbookLink';
 import { Status } from '../../shared/ui/Status';
 import { Time } from '../../shared/ui/Time';
@@ -65,6 +68,7 @@ export function VerdictPanel({ rollout }: { rollout: Rollout }) {
           {rollout.analysis?.notChecked?.map((what) => (
             <p key={what}>Not checked: {what}</p>
           ))}
+          {finding && <Declaration text={finding.text} />}
         </>
       }
       chart={finding && chartOf(rollout, finding)}
@@ -72,6 +76,21 @@ export function VerdictPanel({ rollout }: { rollout: Rollout }) {
       <Actions rollout={rollout} finding={finding} />
       {(status === 'paused' || status === 'failed') && <RunbookLink name="release" />}
     </HeadlinePanel>
+  );
+}
+
+function Declaration({ text }: { text: string }) {
+  const { declaration } = splitDeclaration(text);
+  return (
+    declaration && (
+      <details className={history.more}>
+        <summary>How to mark this as intended in Git</summary>
+        <p>
+          Commit a Change object that declares the effect under <code>expect</code>.{' '}
+          {sentence(declaration)}.
+        </p>
+      </details>
+    )
   );
 }
 

@@ -1,4 +1,5 @@
 import type { AnalysisFinding, Rollout } from '../../shared/api/types';
+import { splitDeclaration } from '../../shared/lib/declaration';
 import { hostsText, plural } from '../../shared/lib/numbers';
 import { type Headline, headlineOf, isStoppedByFailures } from '../../shared/lib/rollouts';
 import { sentence } from '../../shared/lib/sentence';
@@ -69,15 +70,9 @@ export function verdictHeadline(rollout: Rollout): Headline {
   const error = (failures?.agents ?? 0) > explained || explained === 0 ? state.error : undefined;
   const finding = leadingFinding(rollout);
   if (finding) {
-    const [text = '', advice] = findingText(finding).split(
-      /; (?=if that is intended, |the matching declaration )/,
-    );
     return {
       tone: finding.severity === 'pause' ? 'attention' : 'failed',
-      text,
-      ...(advice && {
-        verdict: `A declaration, in a Change object in Git, marks an effect as intended. ${sentence(advice)}.`,
-      }),
+      text: splitDeclaration(findingText(finding)).text,
       error,
     };
   }

@@ -4,6 +4,7 @@ import { Link } from 'react-router';
 import { post } from '../api/client';
 import { type CommitVerb, commitPlanQuery } from '../api/queries/plans';
 import type { CommitActionPlan, CommitActionResult } from '../api/types';
+import { splitDeclaration } from '../lib/declaration';
 import { commitLabel } from '../lib/gitops';
 import { listText, plural } from '../lib/numbers';
 import { sentence } from '../lib/sentence';
@@ -104,6 +105,8 @@ function outcomeOf(fleets: CommitActionPlan['fleets']) {
     : undefined;
 }
 
+const ACCEPTS =
+  'Accepting marks this as intended. A rollout or promotion that waits only because of it continues.';
 const TAKES_OTHERS = 'This also undoes other commits';
 
 function CommitPlan({
@@ -116,12 +119,14 @@ function CommitPlan({
   // The summaries name the later fleets that an acceptance covers.
   const later = new Set(fleets.flatMap(({ laterFleets }) => laterFleets));
   for (const { fleet } of fleets) later.delete(fleet);
+  const failures = fleets.flatMap((each) => each.failures);
   const takesOthers = fleets.some(({ plan }) => plan?.loses.some(({ sha }) => sha !== commit.sha));
   return (
     <>
       {fleets.length === 0 && <p>{sentence(summary)}</p>}
       <PlanView fleets={fleets} outcome={outcomeOf(fleets)}>
-        <Warnings texts={fleets.flatMap(({ failures }) => failures)} />
+        <Warnings texts={failures.map((each) => splitDeclaration(each).text)} />
+        {failures.length > 0 && <p>{ACCEPTS}</p>}
         {takesOthers && (
           <div className={styles.warning}>
             {gitRevert ? (

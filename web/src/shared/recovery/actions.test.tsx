@@ -367,6 +367,7 @@ it('keeps the plan of an answer open when a live update replaces the question', 
   screen.getByText('Next: nothing to do');
   expect(screen.queryByText('Undo…')).toBeNull();
   await screen.findByText('filter/debug passes 60% of logs');
+  screen.getByText(/waits only because of it continues/);
   expect(screen.getAllByText(/also accepted in/i)).toHaveLength(1);
   expect(screen.queryByText(/other fleet/)).toBeNull();
 });
