@@ -60,7 +60,7 @@ final class ChangeProblemPgTest {
         assertThat(suspects(next)).containsExactly(bad);
         assertThat(text(recommended(next), "kind")).isEqualTo("undo");
         assertThat(text(recommended(next), "consequence"))
-                .contains("and any later ones", "is pinned: it gets no new")
+                .contains("the undone commit and any later ones", "is pinned: it gets no new")
                 .doesNotContain("queued");
         String key = text(next, "problem.key");
         assertThat(text(next("web-production"), "problem.key")).isEqualTo(key);

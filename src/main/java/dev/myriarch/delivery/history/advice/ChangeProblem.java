@@ -40,7 +40,7 @@ public record ChangeProblem(
         return Optional.ofNullable(
                 switch (answer.kind()) {
                     case UNDO ->
-                            "fleet %s returns to its last good configuration, without this commit and any later ones, and is pinned: it gets no new configuration until Git has a fix%s"
+                            "fleet %s returns to its last good configuration, without the undone commit and any later ones, and is pinned: it gets no new configuration until Git has a fix%s"
                                     .formatted(fleet, loss);
                     case ROLLBACK -> "the changed hosts return to what they ran before" + loss;
                     case GIT_REVERT ->
