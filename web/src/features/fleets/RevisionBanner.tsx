@@ -46,6 +46,11 @@ export function RevisionBanner({ detail }: { detail: FleetDetail }) {
           <>
             <h2>{sentence(problem.title)}</h2>
             <ProblemCause problem={problem} />
+            {/* Git no longer has the undone commit, so only the reason says why the pin stays. */}
+            {pin &&
+              reason &&
+              problem.fleet === detail.fleet.name &&
+              problem.commits.length === 0 && <p>{sentence(reason.text)}</p>}
           </>
         ) : (
           <p>

@@ -7,6 +7,7 @@ import {
   historyOverview,
   PRODUCTION,
   STAGING,
+  STOPPED,
 } from '../../../test-support/fake-api/history.mjs';
 import { currentAddress, renderPage } from '../../../test-support/render';
 import { get } from '../../shared/api/client';
@@ -110,4 +111,21 @@ it("names a pinned fleet's revision only by the fleet's own commit", async () =>
   renderPage(<FleetPage />, `/fleets/${PRODUCTION}`, '/fleets/:name');
   await screen.findByText(/^Pinned by ada .*bad mask.*A pinned fleet gets no new commits/);
   expect(document.body.textContent).not.toContain('eeeeeee');
+});
+
+it('says in the banner why a pin stays after Git has reverted the commit', async () => {
+  const api = await startApi();
+  const detail = await get('/fleets/{name}', { path: { name: STAGING } });
+  const pin = { revision: 'e'.repeat(40), pinnedBy: 'ada', reason: 'bad key', remaining: [] };
+  Object.assign(detail.status.revisionStatus?.reason ?? {}, {
+    text: 'the pin stays because its end would lose masking',
+    next: { ...STOPPED, problem: { ...STOPPED.problem, commits: [] } },
+  });
+  api.override(`/fleets/${STAGING}/`, 'never');
+  api.override(`/fleets/${STAGING}`, {
+    status: 200,
+    body: { ...detail, status: { ...detail.status, pin } },
+  });
+  renderPage(<FleetPage />, `/fleets/${STAGING}`, '/fleets/:name');
+  within(await screen.findByLabelText('Revision')).getByText(/^The pin stays because/);
 });
