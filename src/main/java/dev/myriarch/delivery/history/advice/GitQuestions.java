@@ -76,12 +76,7 @@ final class GitQuestions {
                         ? "fleet %2$s is still pinned after an undo"
                         : "%s is undone in fleet %s, but not in Git";
         List<NextAnswer> answers = new ArrayList<>();
-        if (!promoted.isEmpty()) {
-            answers.add(
-                    deliver(at, promoted.getFirst())
-                            .about(promoted.getFirst())
-                            .onlyIf(Situation.names(promoted) + " fixes the fault"));
-        }
+        ofPinnedFix(at).ifPresent(answers::add);
         awaitFix(at, "wait for its promotion; if the pin is still there then, unpin")
                 .ifPresent(answers::add);
         // Only the operator knows whether a later commit is the fix.
@@ -98,6 +93,17 @@ final class GitQuestions {
                 at.problem(title, false, suspects),
                 answers,
                 _ -> !mayBeFixed && suspects.size() == 1);
+    }
+
+    /** How the fleet gets the later commits that its pin holds; empty if there are none. */
+    static Optional<NextAnswer> ofPinnedFix(Situation at) {
+        List<OwnCommit> later = possibleFixes(at, Code.PINNED);
+        return later.stream()
+                .findFirst()
+                .map(newest ->
+                        deliver(at, newest)
+                                .about(newest)
+                                .onlyIf(Situation.names(later) + " fixes the fault"));
     }
 
     private static List<NextAnswer> repairsAfterUndo(

@@ -226,6 +226,9 @@ final class RolloutQuestions {
                                             ? "the remaining hosts can keep the undone change"
                                             : "the remaining hosts can stay as they are"));
         }
+        if (reason.has(Fact.REVERT)) {
+            GitQuestions.ofPinnedFix(at).ifPresent(answers::add);
+        }
         PromotionQuestions.ofHeldFix(at).ifPresent(answers::add);
         return withProblem(answers);
     }

@@ -59,6 +59,17 @@ public record FleetCommits(
         return log.commitsOf(fleet, parts, revision).orElse(List.of());
     }
 
+    /**
+     * The commits after one revision up to another, also those that the fleet overrode at the time;
+     * the oldest first. Empty if the log lacks one of the revisions.
+     */
+    List<FleetCommit> editsBetween(String from, String to) {
+        return log.editsOf(fleet, blueprints, parts, from)
+                .flatMap(earlier ->
+                        log.editsOf(fleet, blueprints, parts, to).map(all -> minus(all, earlier)))
+                .orElse(List.of());
+    }
+
     public CommitDelta to(String revision) {
         return to(revision, List.of());
     }

@@ -61,7 +61,7 @@ public record PromotionPlanner(ActionPlanner planner, HotfixCheck hotfixes) {
         if (!versions.isEmpty()) {
             delays.add("its policy for versions");
         }
-        CommitDelta commits = commits(active, choice, promoted.revision());
+        CommitDelta commits = commits(active, choice, promoted.revision(), true);
         if (own.pin().isPresent()) {
             // The pin holds for as long as the revision would bring the reverted change back.
             delays.addFirst("the end of its pin");
@@ -94,7 +94,7 @@ public record PromotionPlanner(ActionPlanner planner, HotfixCheck hotfixes) {
     /** Whether all other commits of the choice cancel each other, as a commit and its revert do. */
     public boolean changesOnly(Snapshot active, PromotionChoice choice, FleetCommit commit) {
         return choice.target()
-                .map(target -> commits(active, choice, target.revision()))
+                .map(target -> commits(active, choice, target.revision(), false))
                 .filter(delta -> delta.isKnown() && delta.gains().equals(List.of(commit)))
                 .isPresent();
     }
@@ -102,21 +102,23 @@ public record PromotionPlanner(ActionPlanner planner, HotfixCheck hotfixes) {
     /**
      * The commits that the fleet gains and loses. A hotfix's commits are added to the promoted
      * revision here, because the log lacks the hotfix until the leader has composed it.
+     *
+     * @param withOverridden adds a hotfix's edits that have no effect in Git; the override may be
+     *     in a commit that the hotfix skips
      */
-    private CommitDelta commits(Snapshot active, PromotionChoice choice, String target) {
+    private CommitDelta commits(
+            Snapshot active, PromotionChoice choice, String target, boolean withOverridden) {
         String fleet = choice.promotion().fleet();
         String base = choice.isHotfix() ? choice.promotion().promoted().revision() : target;
         FleetCommits commits = planner.commits(active, fleet, FleetEffects.CONTENT, base);
-        return commits.to(
-                base,
-                choice.isHotfix()
-                        ? commits.log()
-                                .between(
-                                        fleet,
-                                        choice.carried().getFirst().parent(),
-                                        choice.revision())
-                                .reversed()
-                        : List.of());
+        if (!choice.isHotfix()) {
+            return commits.to(base);
+        }
+        String parent = choice.carried().getFirst().parent();
+        List<FleetCommit> edits =
+                withOverridden ? commits.editsBetween(parent, choice.revision()) : List.of();
+        List<FleetCommit> own = commits.log().between(fleet, parent, choice.revision()).reversed();
+        return commits.to(base, Stream.concat(edits.stream(), own.stream()).distinct().toList());
     }
 
     /**

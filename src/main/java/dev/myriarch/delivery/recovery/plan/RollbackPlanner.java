@@ -116,7 +116,7 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                                 skipsAll
                                         ? new CommitDelta(List.of(), List.of(), List.of(), true)
                                         : CommitDelta.UNKNOWN),
-                diff(rollout, returning.size(), changes(returning), joined),
+                diff(rollout, returning.size(), changes(fleet, returning), joined),
                 source.flatMap(each -> active.fleet(fleet).map(now -> each.unenforced(active, now)))
                         .orElse(List.of()),
                 List.of(),
@@ -140,14 +140,33 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                                         .isPresent());
     }
 
-    private static List<RolloutStore.RefChange> changes(List<RolloutTarget> targets) {
+    /** A target that has not started still has the configuration of a replaced rollout. */
+    private List<RolloutStore.RefChange> changes(String fleet, List<RolloutTarget> targets) {
+        Set<AgentId> notStarted =
+                targets.stream()
+                        .filter(each -> each.state().startedAt().isEmpty())
+                        .map(RolloutTarget::agent)
+                        .collect(Collectors.toSet());
+        Map<AgentId, String> desired = new HashMap<>();
+        if (!notStarted.isEmpty()) {
+            planner.context()
+                    .renderer()
+                    .members(fleet)
+                    .filter(agent -> notStarted.contains(agent.id()))
+                    .forEach(agent ->
+                            agent.assignment()
+                                    .desired()
+                                    .ifPresent(hash -> desired.put(agent.id(), hash.hex())));
+        }
         Map<RolloutTarget.Refs, List<RolloutTarget>> groups =
                 targets.stream()
                         .collect(
                                 Collectors.groupingBy(
                                         each ->
                                                 new RolloutTarget.Refs(
-                                                        each.refs().to(), each.refs().from()),
+                                                        desired.getOrDefault(
+                                                                each.agent(), each.refs().to()),
+                                                        each.refs().from()),
                                         LinkedHashMap::new,
                                         Collectors.toList()));
         return groups.entrySet().stream()
