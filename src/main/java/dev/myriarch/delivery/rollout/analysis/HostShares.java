@@ -5,6 +5,7 @@ import dev.myriarch.delivery.rollout.analysis.series.Figures;
 import dev.myriarch.delivery.rollout.analysis.series.LevelStep;
 import dev.myriarch.delivery.rollout.graph.ChangedPaths;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,15 +30,39 @@ final class HostShares {
     /** A smaller difference between two factors moves too few items to name a host. */
     private static final double MIN_DIFFERENCE = 0.1;
 
-    /** With more noise than this, a host's factor could be far from the others by chance. */
-    private static final double MAX_MARGIN = 0.35;
+    /** Two factors are alike below this {@link LevelStep#distance}. */
+    private static final double FAR = LevelStep.distance(Comparison.ALIKE, 1);
 
-    private final Map<Processor, SortedMap<Double, Hosts>> byFactor = new LinkedHashMap<>();
+    private final Map<Processor, SortedMap<Share, Hosts>> byShare = new LinkedHashMap<>();
 
     /** Hosts with distinct changes are meant to differ. */
     private record Processor(String change, ComponentSignal name) {}
 
-    /** The hosts with one factor; {@code first} is the lowest of their names. */
+    /**
+     * One host's factor and its noise.
+     *
+     * @param margin see {@link LevelStep#margin}; in twentieths and at most 2, the largest distance
+     */
+    private record Share(double factor, double margin) {
+        static final Comparator<Share> LOWEST_FIRST =
+                Comparator.comparingDouble(Share::factor).thenComparingDouble(Share::margin);
+
+        static Share of(LevelStep step) {
+            return new Share(
+                    Math.rint(100 * Math.min(step.factor(), MAX_FACTOR)) / 100,
+                    Math.rint(20 * Math.min(step.margin(step.factor()), 2)) / 20);
+        }
+
+        /** Whether its reports show that it differs, and do not show that it is still alike. */
+        boolean mayBeFarFrom(double median) {
+            double distance = LevelStep.distance(factor, median);
+            return Math.abs(factor - median) >= MIN_DIFFERENCE
+                    && distance > margin
+                    && distance + margin >= FAR;
+        }
+    }
+
+    /** The hosts with one share; {@code first} is the lowest of their names. */
     private record Hosts(int count, String first) {
         Hosts plus(Hosts other) {
             return new Hosts(
@@ -55,18 +80,15 @@ final class HostShares {
                         : seen.target().host();
         for (ChangedPaths.Processor each : seen.scope().paths().processors()) {
             if (each.mayLoseItems()) {
-                factor(each, seen, interval)
-                        .ifPresent(factor ->
-                                add(
-                                        new Processor(change, each.name()),
-                                        factor,
-                                        new Hosts(1, host)));
+                share(each, seen, interval)
+                        .ifPresent(share ->
+                                add(new Processor(change, each.name()), share, new Hosts(1, host)));
             }
         }
     }
 
     /** The share that it passes on, divided by that before the change, as a declaration has it. */
-    private static Optional<Double> factor(
+    private static Optional<Share> share(
             ChangedPaths.Processor processor, Observation seen, long interval) {
         return Optional.of(
                         LevelStep.ofShare(
@@ -74,34 +96,34 @@ final class HostShares {
                                 FilterRule.passed(seen.after(), Set.of(processor.name())),
                                 interval,
                                 true))
-                .filter(step -> step.isMeasured() && step.margin(step.factor()) <= MAX_MARGIN)
-                .map(step -> Math.rint(100 * Math.min(step.factor(), MAX_FACTOR)) / 100);
+                .filter(LevelStep::isMeasured)
+                .map(Share::of);
     }
 
-    private void add(Processor processor, double factor, Hosts hosts) {
-        if (byFactor.size() < MAX_PROCESSORS || byFactor.containsKey(processor)) {
-            byFactor.computeIfAbsent(processor, _ -> new TreeMap<>())
-                    .merge(factor, hosts, Hosts::plus);
+    private void add(Processor processor, Share share, Hosts hosts) {
+        if (byShare.size() < MAX_PROCESSORS || byShare.containsKey(processor)) {
+            byShare.computeIfAbsent(processor, _ -> new TreeMap<>(Share.LOWEST_FIRST))
+                    .merge(share, hosts, Hosts::plus);
         }
     }
 
     void addAll(HostShares other) {
-        other.byFactor.forEach(
-                (processor, all) -> all.forEach((factor, hosts) -> add(processor, factor, hosts)));
+        other.byShare.forEach(
+                (processor, all) -> all.forEach((share, hosts) -> add(processor, share, hosts)));
     }
 
     List<String> notes() {
-        return byFactor.entrySet().stream()
+        return byShare.entrySet().stream()
                 .flatMap(each -> note(each.getKey().name(), each.getValue()).stream())
                 .sorted()
                 .toList();
     }
 
     /** The hosts that pass on least come first, because they may have lost data. */
-    private static Optional<String> note(ComponentSignal processor, SortedMap<Double, Hosts> all) {
+    private static Optional<String> note(ComponentSignal processor, SortedMap<Share, Hosts> all) {
         double median = median(all);
-        List<Map.Entry<Double, Hosts>> far =
-                all.entrySet().stream().filter(each -> isFar(each.getKey(), median)).toList();
+        List<Map.Entry<Share, Hosts>> far =
+                all.entrySet().stream().filter(each -> each.getKey().mayBeFarFrom(median)).toList();
         if (far.isEmpty()) {
             return Optional.empty();
         }
@@ -112,7 +134,9 @@ final class HostShares {
                 far.stream()
                         .limit(MAX_NAMED)
                         .map(each ->
-                                Figures.number(each.getKey()) + " on " + each.getValue().first())
+                                Figures.number(each.getKey().factor())
+                                        + " on "
+                                        + each.getValue().first())
                         .collect(Collectors.joining(", "));
         return Optional.of(
                 "why hosts differ at %s: its factor for %s is %s on the median host, but %s%s"
@@ -126,19 +150,15 @@ final class HostShares {
                                         : ", and far from the median on " + unnamed + " more"));
     }
 
-    private static boolean isFar(double factor, double median) {
-        return !Comparison.isAlike(factor, median) && Math.abs(factor - median) >= MIN_DIFFERENCE;
-    }
-
     /** The higher of two middle values, so that of two hosts the one that drops more is named. */
-    private static double median(SortedMap<Double, Hosts> all) {
+    private static double median(SortedMap<Share, Hosts> all) {
         int below = all.values().stream().mapToInt(Hosts::count).sum() / 2;
-        for (Map.Entry<Double, Hosts> each : all.entrySet()) {
+        for (Map.Entry<Share, Hosts> each : all.entrySet()) {
             below -= each.getValue().count();
             if (below < 0) {
-                return each.getKey();
+                return each.getKey().factor();
             }
         }
-        return all.lastKey();
+        return all.lastKey().factor();
     }
 }

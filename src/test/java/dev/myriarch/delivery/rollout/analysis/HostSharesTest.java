@@ -8,19 +8,36 @@ import static dev.myriarch.delivery.rollout.analysis.EffectLab.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A new filter that keeps another share on each host, always inside its declared range. */
 final class HostSharesTest {
     private static List<String> notesForPercents(int... kept) {
+        return notes(Arrays.stream(kept).mapToObj(List::of).toList());
+    }
+
+    /** Of two hosts that keep 80 %, and a third that alternates between two percentages. */
+    private static List<String> notesForBursts(int low, int high) {
+        return notes(List.of(List.of(80), List.of(80), List.of(low, high)));
+    }
+
+    private static List<String> notes(List<List<Integer>> kept) {
         var lab = new EffectLab();
         lab.fleet.rules = STRICT;
         lab.declare(FILTER, new Bounds(0.01, 1));
-        for (int percent : kept) {
-            lab.start(NEW_FILTER, report -> report < 0 ? flow(100, 10) : filtered(percent, 10));
+        for (List<Integer> percents : kept) {
+            lab.start(
+                    NEW_FILTER,
+                    report ->
+                            report < 0
+                                    ? flow(100, 10)
+                                    : filtered(percents.get(report % percents.size()), 10));
         }
-        assertThat(lab.run(40, 1)).isEqualTo("passed");
+        boolean isSteady = kept.stream().allMatch(each -> each.size() == 1);
+        assertThat(lab.run(8, 1))
+                .isIn(isSteady ? List.of("passed") : List.of("passed", "unproven"));
         return lab.analysis().notChecked().stream()
                 .filter(each -> each.startsWith("why hosts differ"))
                 .toList();
@@ -51,6 +68,22 @@ final class HostSharesTest {
         assertThat(notesForPercents(80, 60, 95)).isEmpty();
         assertThat(notesForPercents(10, 4, 10)).isEmpty();
         assertThat(notesForPercents(40)).isEmpty();
+    }
+
+    @Test
+    void namesAHostWhoseNoiseLeavesOpenThatItIsFar() {
+        assertThat(notesForPercents(80, 80, 58)).isEmpty();
+        assertThat(notesForBursts(46, 70)).singleElement().asString().endsWith(" on host-3");
+    }
+
+    @Test
+    void namesAVeryNoisyHostThatIsFarBeyondItsNoise() {
+        assertThat(notesForBursts(10, 30)).singleElement().asString().endsWith(" on host-3");
+    }
+
+    @Test
+    void namesNoHostThatDiffersByLessThanItsNoise() {
+        assertThat(notesForBursts(40, 96)).isEmpty();
     }
 
     @Test
