@@ -148,7 +148,7 @@ everyday-effect:
         processors: {filter/debug: {logs: {log_record: ['severity_number == SEVERITY_NUMBER_DEBUG']}}}
         service: {pipelines: {logs: {processors: [memory_limiter, filter/debug, batch]}, traces: {processors: [memory_limiter, filter/debug, batch]}}}
 
-  # The harmless twin of unlike-service-lost: debug records are 20, 20 and 60 % of the hosts' logs.
+  # The harmless twin of unlike-service-lost: debug records are 20, 26 and 50 % of the hosts' logs.
   unlike-more-debug:
     tap: {hosts: [1], options: --pipeline logs}
     hosts: [{debug: 0.56}, {scale: 0.7, debug: 0.56}, {scale: 1.5, debug: 3.4}]
@@ -277,7 +277,7 @@ everyday-bad:
         service: {pipelines: {traces: {processors: [memory_limiter, tail_sampling, batch]}}}
     change: {config: {processors: {tail_sampling: {num_traces: 200}}}}
 
-  # Each line of one file becomes two records: 50, 60 and 73 % more.
+  # Each line of one file becomes two records: 50, 68 and 73 % more.
   unlike-receiver-rises:
     reach: 2
     undeclared: true
@@ -287,7 +287,7 @@ everyday-bad:
     change: {config: {receivers: {file_log: {max_log_size: 64}}}}
 
 everyday-far-host:
-  # The filter keeps 80 % on the sampled host, and 40 % on the third, where it drops a whole service.
+  # The filter keeps 80 % on the sampled host, 74 % on the second, and 41 % on the third, where it drops a whole service.
   unlike-service-lost:
     tap: {hosts: [1], options: --pipeline logs}
     reach: 3

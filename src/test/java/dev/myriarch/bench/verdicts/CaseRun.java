@@ -136,6 +136,7 @@ final class CaseRun {
                                 ? Outcome.RESUMED
                                 : status(),
                 reason(),
+                rollout.map(api::details).map(each -> lines(each.at("analysis"))).orElse(List.of()),
                 fleet.hosts.size(),
                 changed().stream().map(Host::name).toList(),
                 harm(committedAt, until),
@@ -224,10 +225,6 @@ final class CaseRun {
                                         + " "
                                         + Case.text(finding.at("text")));
                     }
-                    if (change.group() == Case.Group.EVERYDAY_FAR_HOST) {
-                        reasons.addAll(each.at("analysis").at("notChecked").textsOrEmpty());
-                        reasons.addAll(each.at("analysis").at("unproven").textsOrEmpty());
-                    }
                     if (reasons.isEmpty()) {
                         api.firstPause(each).ifPresent(reasons::add);
                     }
@@ -236,6 +233,14 @@ final class CaseRun {
                     }
                 });
         return String.join("; ", reasons);
+    }
+
+    private static List<String> lines(Value analysis) {
+        List<String> lines =
+                new ArrayList<>(List.of("result: " + Case.text(analysis.at("result"))));
+        analysis.at("unproven").textsOrEmpty().forEach(each -> lines.add("unproven: " + each));
+        analysis.at("notChecked").textsOrEmpty().forEach(each -> lines.add("not checked: " + each));
+        return lines;
     }
 
     private Map<String, List<String>> harm(Instant committedAt, Instant until) throws IOException {

@@ -9,6 +9,7 @@ import java.util.Set;
  * The server's verdict on a case, and the truth.
  *
  * @param reason why the rollout stopped, or paused for a while
+ * @param analysis the result of the rollout's checks, what is unproven, and what was not checked
  * @param changed the hosts that were offered the change
  * @param harm by host, from the backend and the operating system
  * @param recorded see {@link CaseRecording#rollout}
@@ -16,6 +17,7 @@ import java.util.Set;
 record Outcome(
         String status,
         String reason,
+        List<String> analysis,
         int hosts,
         List<String> changed,
         Map<String, List<String>> harm,
@@ -44,7 +46,8 @@ record Outcome(
     }
 
     static Outcome withoutRollout(String status, String reason, Declaring declaring) {
-        return new Outcome(status, reason, 0, List.of(), Map.of(), Value.ofNull(), declaring);
+        return new Outcome(
+                status, reason, List.of(), 0, List.of(), Map.of(), Value.ofNull(), declaring);
     }
 
     Grade grade(Case change) {
@@ -55,7 +58,9 @@ record Outcome(
             return Grade.INVALID;
         }
         if (change.group() == Case.Group.EVERYDAY_FAR_HOST && status.equals("completed")) {
-            return harm.keySet().stream().allMatch(reason::contains) ? Grade.RIGHT : Grade.WRONG;
+            return harm.keySet().stream().allMatch(String.join("; ", analysis)::contains)
+                    ? Grade.RIGHT
+                    : Grade.WRONG;
         }
         boolean isRight =
                 change.isGood()

@@ -165,6 +165,9 @@ public final class VerdictBench {
                 outcome.harm().size(),
                 grade == Outcome.Grade.RIGHT ? "right" : grade,
                 outcome.reason().replaceAll("\\s+", " "));
+        if (outcome.status().equals("completed")) {
+            outcome.analysis().forEach(line -> System.out.println("    " + line));
+        }
         outcome.harm()
                 .forEach((host, harm) ->
                         System.out.printf("    %s: %s%n", host, String.join("; ", harm)));
