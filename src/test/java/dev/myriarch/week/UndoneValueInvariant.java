@@ -119,7 +119,7 @@ final class UndoneValueInvariant implements Invariant {
                 if (advice.isGitRevert() && world.git.isPushed()) {
                     world.git.reverted(advice.commits(world.git)).reversed().stream()
                             .findFirst()
-                            .ifPresent(tree -> checkTree(tree, advice, next.isCommand()));
+                            .ifPresent(tree -> checkTree(tree, advice, next));
                 }
             }
         }
@@ -127,16 +127,25 @@ final class UndoneValueInvariant implements Invariant {
 
     /**
      * An answer to a question may restore a harmless value, because its removal may be the mistake.
+     * It may also uncover the fault of a commit that another answer reverts too.
      */
-    private void checkTree(Tree tree, Advice advice, boolean isCommand) {
+    private void checkTree(Tree tree, Advice advice, NextStep next) {
         for (FleetId fleet : FleetId.values()) {
+            List<String> inOtherAnswers =
+                    next.answers().stream()
+                            .map(NextStep.Answer::advice)
+                            .filter(other -> other.isGitRevert() && !other.equals(advice))
+                            .flatMap(other -> other.commits(world.git).stream())
+                            .flatMap(commit -> world.git.added(commit, fleet).stream())
+                            .toList();
             requireNoneUndone(
                     fleet,
                     tree
                             .settings(fleet)
                             .valuesNotIn(world.git.head().tree().settings(fleet))
                             .stream()
-                            .filter(value -> isCommand || Fault.isFaulty(value))
+                            .filter(value -> next.isCommand() || Fault.isFaulty(value))
+                            .filter(value -> !inOtherAnswers.contains(value))
                             .toList(),
                     advice.command());
         }
