@@ -25,7 +25,9 @@ public final class SensitiveValues {
 
     private static final int MAX_HIDDEN_LENGTH = 3_000;
     private static final int MAX_NAME_LENGTH = 200;
-    private static final String LONG_VALUE = "a".repeat(16);
+
+    /** As long as the longest value that a rule for a name requires. */
+    private static final String LONG_VALUE = "a".repeat(20);
 
     /** The fields of {@link MaskScope}, as a flattened record names them. */
     private static final List<String> SEARCHED =
