@@ -62,9 +62,9 @@ final class RenderedBodiesTest {
 
     @Test
     void theOneThatWasUsedLongestAgoGoesWhenTheyAreTooLarge() {
-        ConfigHash first = store(1, 3 << 20);
-        ConfigHash small = store(2, 1 << 19);
-        ConfigHash last = store(3, 1 << 20);
+        ConfigHash first = store(1, 6 << 20);
+        ConfigHash small = store(2, 1 << 20);
+        ConfigHash last = store(3, 2 << 20);
         assertThat(bodies.find(first)).isPresent();
         assertThat(bodies.find(small)).isPresent();
         assertThat(bodies.find(last)).isPresent();

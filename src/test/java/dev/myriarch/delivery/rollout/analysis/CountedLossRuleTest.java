@@ -31,9 +31,13 @@ final class CountedLossRuleTest {
     private static final Configs EDITED = new Configs(SAMPLED, SAMPLED.replace("5000", "50"));
     private static final IntFunction<FlowFigures> CLEAN = losing(_ -> 0);
     private static final IntFunction<FlowFigures> LOSES = losing(report -> report < 0 ? 0 : 20);
-    private static final IntFunction<FlowFigures> UNCOUNTED = _ -> EffectLab.flow(100, 100);
+    private static final IntFunction<FlowFigures> UNCOUNTED = CountedLossRuleTest::uncounted;
 
     private final EffectLab lab = new EffectLab();
+
+    private static FlowFigures uncounted(int report) {
+        return EffectLab.flow(100, 100);
+    }
 
     private static FlowFigures counted(double total, double percent) {
         var components = new HashMap<>(EffectLab.flow(100, 100).components());

@@ -27,7 +27,6 @@ class DefaultCollectorTest {
                     deploy/charts/myriarch-collector/values.yaml | "  tag: "
                     src/test/delivery/kubernetes.sh              | $upstream-opampsupervisor:
                     src/test/delivery/kubernetes.sh              | $upstream-contrib:
-                    README.md                                    | "collector: {version: "
                     docs/concepts/versions.md                    | "collector: {version: "
                     docs/operate/connect-a-collector.md          | version=
                     docs/reference/manual-setup.md               | "--collector-version "

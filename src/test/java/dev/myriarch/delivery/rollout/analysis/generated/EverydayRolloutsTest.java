@@ -51,7 +51,8 @@ final class EverydayRolloutsTest {
         for (long seed : seeds(kind).limit(4).toArray()) {
             Scenario scenario = EverydayScenario.of(seed, kind);
             var rollout = new GeneratedRollout(scenario);
-            rollout.underInitPolicy(GeneratedAuthor.propose(kind, scenario, rollout.fleet()).file());
+            rollout.underInitPolicy(
+                    GeneratedAuthor.propose(kind, scenario, rollout.fleet()).file());
 
             // The host's factor of 0.4 is so near the end of the range that it can fall below it.
             boolean isCompleted = rollout.run(Duration.ZERO).end() == End.COMPLETED;
