@@ -171,7 +171,7 @@ final class PrintedCommitsPgTest {
         }
 
         assertThat(myrctl("fleet accept web-staging --dry-run"))
-                .contains(own, "web.queue=v1-rejected (web")
+                .contains("\"web.queue=v1-rejected\" (%s) by web".formatted(own))
                 .doesNotContain(other);
         assertThat(myrctl("plan checkout"))
                 .contains(
@@ -344,7 +344,7 @@ final class PrintedCommitsPgTest {
         run("wait 5");
         assertThat(myrctl("status web-production"))
                 .contains(
-                        bad + ", undone",
+                        "(%s) by web, undone".formatted(bad),
                         "If only \"web.queue=v1\"",
                         "If only \"web-production.retry=v2\"")
                 .doesNotContain("myrctl");
