@@ -82,8 +82,7 @@ final class RolloutServerTest {
                         () -> RolloutView.Surroundings.calm(Duration.ofMinutes(2)),
                         fleet.clock(),
                         new RolloutChanges(
-                                new RenderedConfigStorePg(fleet.database())::find,
-                                TestRedactor.create()),
+                                new RenderedConfigStorePg(fleet.database()), TestRedactor.create()),
                         StoredCommits.of(fleet),
                         (_, _, _) -> {
                             throw new AssertionError("nobody acts here");
