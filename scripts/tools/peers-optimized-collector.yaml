@@ -14,6 +14,8 @@ processors:
 exporters:
   - gomod: go.opentelemetry.io/collector/exporter/nopexporter v0.164.0
   - gomod: go.opentelemetry.io/collector/exporter/otlphttpexporter v0.164.0
+connectors:
+  - gomod: go.opentelemetry.io/collector/connector/forwardconnector v0.164.0
 extensions:
   - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/extension/storage/filestorage v0.164.1
 providers:
