@@ -68,6 +68,7 @@ spec:
     interval: 1m
     logs: false
     bytes: true
+    contents: {oneIn: 100}
     endpoint: https://edge.example.com/otlp
     tokenEnv: TOKEN
     caFile: /etc/ca.pem

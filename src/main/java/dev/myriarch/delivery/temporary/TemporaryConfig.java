@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.temporary;
 
+import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
@@ -420,7 +421,15 @@ public record TemporaryConfig(Value base, ComponentSet components) {
                                 LOG_BATCH_SIZE,
                                 "exporter",
                                 map("otlp", otlp))));
-        Value config = put(base, Value.of("debug"), "service", "telemetry", "logs", "level");
+        // At this level the filters that count contents would log every record.
+        Value config =
+                put(
+                        ContentBranch.without(base),
+                        Value.of("debug"),
+                        "service",
+                        "telemetry",
+                        "logs",
+                        "level");
         return put(config, new Value.Sequence(processors), LOG_PROCESSORS.split("\\.", -1));
     }
 

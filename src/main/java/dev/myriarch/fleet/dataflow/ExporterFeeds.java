@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.dataflow;
 
+import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.lib.base.Glob;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.pipelines.Pipelines;
@@ -88,7 +89,8 @@ public record ExporterFeeds(Map<ComponentSignal, Feed> byExporter) {
      */
     public static ExporterFeeds of(Value config, Value offered) {
         Value service = config.at("service");
-        if (service.at("pipelines").entriesOrEmpty().size() > MAX_PIPELINES
+        if (ContentBranch.without(config).at("service").at("pipelines").entriesOrEmpty().size()
+                        > MAX_PIPELINES
                 || !hasPipelinesOf(config, offered)
                 || service.at("telemetry").at("metrics").at("views").elementsOrEmpty().stream()
                         .anyMatch(ExporterFeeds::hidesOutput)) {

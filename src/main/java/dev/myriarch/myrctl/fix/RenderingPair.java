@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.fix;
 
+import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.collector.RestartCost;
 import dev.myriarch.fleet.blueprint.render.RenderRequest.AgentContext;
@@ -128,7 +129,8 @@ public record RenderingPair(String fleet, String subject, Rendered before, Rende
     }
 
     static Value value(Rendered rendered) {
-        return YamlReader.read(rendered.body(), YamlLimits.defaults()).getFirst().toValue();
+        return ContentBranch.without(
+                YamlReader.read(rendered.body(), YamlLimits.defaults()).getFirst().toValue());
     }
 
     private static boolean same(Value old, Value next, List<Rename> renames) {

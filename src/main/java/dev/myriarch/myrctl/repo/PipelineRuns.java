@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.repo;
 
+import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.ParameterValue;
 import dev.myriarch.fleet.blueprint.render.RenderRequest;
@@ -111,7 +112,10 @@ public record PipelineRuns(CollectorSource collectors, PipelineRunner runner) {
                 (name, value) -> overrides.put(name, new ParameterValue(value, Origin.NONE)));
         return switch (snapshot.render(fleet, agent, overrides)) {
             case RenderResult.Rendered rendered ->
-                    YamlReader.read(rendered.body(), YamlLimits.defaults()).getFirst().toValue();
+                    ContentBranch.without(
+                            YamlReader.read(rendered.body(), YamlLimits.defaults())
+                                    .getFirst()
+                                    .toValue());
             case RenderResult.Failed failed ->
                     throw new PipelineException(
                             "the configuration does not render: " + failed.summary());

@@ -775,14 +775,15 @@ public enum IssueCode {
             "Move the component to a pipeline for one of the signals listed in the message."),
     SELF_TELEMETRY_SKIPPED(
             Weight.WARNING,
-            "The fleet enables selfTelemetry, but the metric reader, the views for bytes or the log exporter are not added to this configuration.",
+            "The fleet enables selfTelemetry, but the metric reader, the views for bytes, the counters for contents or the log exporter are not added to this configuration.",
             """
             service:
               telemetry: ${file:/etc/otelcol/telemetry.yaml}   # cannot be extended
             """,
             "Write service.telemetry out in the blueprint; for bytes, select views by instrument_name and meter_name only."
                     + " As an info: the collector is older than 0.149.0,"
-                    + " or its log is not sent because a debug exporter writes pipeline data into it."),
+                    + " its log is not sent because a debug exporter writes pipeline data into it,"
+                    + " or contents are not checked, for the reason in the message."),
     COLLECTOR_REJECTS(
             Weight.ERROR,
             "The collector that myrctl validate --collector ran rejects the configuration.",

@@ -155,7 +155,11 @@ public final class Renderer {
             List<RenderedStep> steps,
             MapNode complete,
             Optional<Origin> selfTelemetry,
-            ComponentFields.Basis basis) {}
+            ComponentFields.Basis basis) {
+        Trace with(MapNode tree) {
+            return new Trace(chain, parameters, layers, trees, steps, tree, selfTelemetry, basis);
+        }
+    }
 
     private Run run(RenderRequest request, BooleanSupplier isOver) {
         Optional<Chain> chain = library.chain(request.blueprint());
@@ -205,12 +209,10 @@ public final class Renderer {
         MapNode withCopies =
                 RetryCopyPipeline.addTo(
                         expanded.get().tree(), request.agent().components(), findings);
-        MapNode complete =
-                telemetry
-                        .map(settings ->
-                                new SelfTelemetrySections(settings, findings)
-                                        .addTo(withCopies, request.agent().collectorVersion()))
-                        .orElse(withCopies);
+        Optional<MapNode> reporting =
+                telemetry.flatMap(settings ->
+                        new SelfTelemetrySections(settings, findings)
+                                .addTo(withCopies, request.agent().collectorVersion()));
         Trace trace =
                 new Trace(
                         chain,
@@ -218,14 +220,27 @@ public final class Renderer {
                         layers,
                         trees.get(),
                         expanded.get().steps(),
-                        complete,
+                        reporting.orElse(withCopies),
                         telemetry.map(SelfTelemetry::origin),
                         basis);
         for (RequiredProcessor required : request.fleet().requiredProcessors()) {
             findings.addAll(
                     violations(required, request.fleet().requiredProcessors(), trace, isOver));
         }
-        return finish(trace, request.agent(), findings);
+        MapNode written =
+                telemetry
+                        .filter(settings ->
+                                reporting.isPresent() && settings.contentsOneIn().isPresent())
+                        .map(settings ->
+                                new ContentSections(
+                                                settings.contentsOneIn().orElseThrow(),
+                                                settings.origin())
+                                        .addTo(
+                                                trace.complete(),
+                                                request.agent().components(),
+                                                findings))
+                        .orElse(trace.complete());
+        return finish(trace, written, request.agent(), findings);
     }
 
     private List<Finding> violations(
@@ -247,21 +262,30 @@ public final class Renderer {
         };
     }
 
-    private Run finish(Trace trace, RenderRequest.AgentContext agent, List<Finding> findings) {
+    /**
+     * @param written the complete tree with the content counters, which no check sees
+     */
+    private Run finish(
+            Trace trace,
+            MapNode written,
+            RenderRequest.AgentContext agent,
+            List<Finding> findings) {
         EvaluatedTree key =
                 new EvaluatedTree(
                         trace.chain(),
                         trace.layers(),
                         trace.steps(),
                         trace.parameters().sources(),
-                        trace.complete().toValue(),
+                        written.toValue(),
                         agent.components(),
                         agent.collectorVersion(),
                         findings);
         RenderResult result = byTree.find(key, () -> check(trace, key, findings));
         return new Run(
                 result,
-                result instanceof RenderResult.Rendered ? Optional.of(trace) : Optional.empty());
+                result instanceof RenderResult.Rendered
+                        ? Optional.of(trace.with(written))
+                        : Optional.empty());
     }
 
     private static RenderResult check(Trace trace, EvaluatedTree key, List<Finding> findings) {

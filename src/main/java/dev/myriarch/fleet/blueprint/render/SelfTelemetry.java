@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.blueprint.render;
 
+import java.util.OptionalInt;
 import dev.myriarch.fleet.blueprint.Origin;
 import java.time.Duration;
 import java.util.Objects;
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param interval time between two reports of metrics
  * @param logs whether the collector's log is sent too
  * @param bytes whether it measures the bytes of its exporters and receivers
+ * @param contentsOneIn present if it counts properties of logs, on one in so many records
  * @param endpoint OTLP/HTTP base URL without a final slash; empty for the server's public URL
  * @param tokenEnv the collector's environment variable that holds the enrollment token
  */
@@ -20,12 +22,15 @@ public record SelfTelemetry(
         Duration interval,
         boolean logs,
         boolean bytes,
+        OptionalInt contentsOneIn,
         Optional<String> endpoint,
         String tokenEnv,
         Tls tls) {
     public static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(30);
     public static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
     public static final Duration MAX_INTERVAL = Duration.ofMinutes(5);
+    public static final int DEFAULT_ONE_IN = 10;
+    public static final int MAX_ONE_IN = 100_000;
     public static final String DEFAULT_TOKEN_ENV = "MYRIARCH_ENROLLMENT_TOKEN";
 
     /** Stands for the server's public URL where that is unknown. It never resolves (RFC 6761). */
@@ -49,6 +54,7 @@ public record SelfTelemetry(
     /** The same settings with the server's OTLP endpoint, unless the fleet names another. */
     public SelfTelemetry withPublicUrl(String publicUrl) {
         String base = endpoint.orElseGet(() -> endpointAt(publicUrl));
-        return new SelfTelemetry(origin, interval, logs, bytes, Optional.of(base), tokenEnv, tls);
+        return new SelfTelemetry(
+                origin, interval, logs, bytes, contentsOneIn, Optional.of(base), tokenEnv, tls);
     }
 }

@@ -63,8 +63,11 @@ final class SelfTelemetrySections {
         this.findings = findings;
     }
 
-    /** Existing entries keep their order, and new entries follow them. */
-    MapNode addTo(MapNode tree, Optional<String> collectorVersion) {
+    /**
+     * Existing entries keep their order, and new entries follow them. Empty if the collector will
+     * not report its metrics.
+     */
+    Optional<MapNode> addTo(MapNode tree, Optional<String> collectorVersion) {
         if (collectorVersion
                 .flatMap(SemanticVersion::parse)
                 .filter(version -> version.compareTo(OLDEST) < 0)
@@ -72,15 +75,16 @@ final class SelfTelemetrySections {
             inform(
                     "self-telemetry needs collector %s or newer; this one gets none"
                             .formatted(OLDEST));
-            return tree;
+            return Optional.empty();
         }
         if (!isExtensible(tree, READERS)) {
-            return tree;
+            return Optional.empty();
         }
         MapNode withMetrics = settings.bytes() ? addByteViews(addReader(tree)) : addReader(tree);
-        return settings.logs() && isExtensible(tree, PROCESSORS) && !logsPipelineData(tree)
-                ? addLogExporter(withMetrics)
-                : withMetrics;
+        return Optional.of(
+                settings.logs() && isExtensible(tree, PROCESSORS) && !logsPipelineData(tree)
+                        ? addLogExporter(withMetrics)
+                        : withMetrics);
     }
 
     private MapNode addReader(MapNode tree) {

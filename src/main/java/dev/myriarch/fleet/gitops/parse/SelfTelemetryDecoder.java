@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.gitops.parse;
 
+import java.util.OptionalInt;
 import dev.myriarch.fleet.blueprint.render.SelfTelemetry;
 import dev.myriarch.fleet.gitops.model.Issues;
 import dev.myriarch.fleet.gitops.model.TextForm;
@@ -21,10 +22,20 @@ final class SelfTelemetryDecoder {
                         interval(view, issues),
                         view.flag("logs", true),
                         view.flag("bytes", false),
+                        contentsOneIn(view),
                         endpoint(view, issues),
                         tokenEnv(view, issues),
                         tls(view, issues));
         return view.flag("enabled", false) ? Optional.of(settings) : Optional.empty();
+    }
+
+    private static OptionalInt contentsOneIn(ObjectView view) {
+        return view.has("contents")
+                ? OptionalInt.of(
+                        (int)
+                                view.object("contents")
+                                        .integer("oneIn", SelfTelemetry.DEFAULT_ONE_IN))
+                : OptionalInt.empty();
     }
 
     private static Duration interval(ObjectView view, Issues issues) {

@@ -109,6 +109,15 @@ final class FleetFields {
                                     "Whether collectors also report the bytes of each exporter, and of each receiver on hosts with MYRIARCH_SOURCE_BYTES.")
                             .or(NO),
                     optional(
+                            "contents",
+                            object(
+                                    optional(
+                                                    "oneIn",
+                                                    new IntType(1, SelfTelemetry.MAX_ONE_IN),
+                                                    "The sample is one in so many log records, at random; use 100 for gateways.")
+                                            .or(Value.of(SelfTelemetry.DEFAULT_ONE_IN))),
+                            "Collectors count properties of exported logs, such as a missing severity or masked values; off if omitted. Only the counts leave the host."),
+                    optional(
                             "endpoint",
                             text(TextForm.URL),
                             "OTLP/HTTP base URL; defaults to the server's public URL with /otlp."),

@@ -1,5 +1,6 @@
 package dev.myriarch.lib.base.pipelines;
 
+import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ExportNames;
 import dev.myriarch.lib.base.names.RetryCopy;
@@ -67,9 +68,12 @@ public final class Pipelines {
                 .forEach(id -> index.computeIfAbsent(id, _ -> new ArrayList<>()).add(each));
     }
 
-    /** Without the generated pipeline that delivers nothing, {@link RetryCopy}. */
+    /**
+     * Without the generated pipelines that deliver nothing: {@link RetryCopy} and {@link
+     * ContentBranch}.
+     */
     public static Pipelines of(Value config) {
-        return withGenerated(RetryCopy.without(config));
+        return withGenerated(withoutGenerated(config));
     }
 
     /** Every pipeline that the collector runs. */
@@ -81,8 +85,12 @@ public final class Pipelines {
     public static Pipelines forReplay(Value config) {
         Predicate<String> isShown = id -> !id.equals(ExportNames.COPY_GUARD);
         return read(
-                RetryCopy.without(config),
+                withoutGenerated(config),
                 ids -> ids.textsOrEmpty().stream().filter(isShown).toList());
+    }
+
+    private static Value withoutGenerated(Value config) {
+        return RetryCopy.without(ContentBranch.without(config));
     }
 
     private static Pipelines read(Value config, Function<Value, List<String>> ids) {
@@ -103,7 +111,7 @@ public final class Pipelines {
         return new Pipelines(config, stream().filter(isKept));
     }
 
-    /** The tree, without a generated pipeline that this view hides. */
+    /** The tree, without the generated pipelines that this view hides. */
     public Value config() {
         return config;
     }
@@ -127,7 +135,9 @@ public final class Pipelines {
 
     /** Whether an ID among a pipeline's exporters is neither a connector nor generated. */
     public boolean isDestination(String exporter) {
-        return !isConnector(exporter) && !exporter.equals(RetryCopy.EXPORTER);
+        return !isConnector(exporter)
+                && !exporter.equals(RetryCopy.EXPORTER)
+                && !exporter.equals(ContentBranch.EXPORTER);
     }
 
     /** The connectors at both ends of a pipeline. */

@@ -1,0 +1,226 @@
+connectors:
+  forward/myriarch.contents: {}
+  forward/myriarch.contents.sample: {}
+exporters:
+  nop/myriarch.contents: {}
+  otlp_http:
+    endpoint: https://backend.example
+processors:
+  filter/myriarch.contents:
+    error_mode: silent
+    log_conditions:
+      - log.severity_text != nil and UUID() >= "19999999"
+  filter/myriarch.contents.error:
+    error_mode: silent
+    log_conditions:
+      - log.severity_number >= SEVERITY_NUMBER_ERROR
+  filter/myriarch.contents.host_bit_0:
+    error_mode: silent
+    log_conditions:
+      - Substring(SHA256(Concat([resource.attributes["host.name"]], " ")), 0, 1) < "8"
+  filter/myriarch.contents.host_bit_1:
+    error_mode: silent
+    log_conditions:
+      - Substring(SHA256(Concat([resource.attributes["host.name"]], " ")), 1, 1) < "8"
+  filter/myriarch.contents.host_bit_2:
+    error_mode: silent
+    log_conditions:
+      - Substring(SHA256(Concat([resource.attributes["host.name"]], " ")), 2, 1) < "8"
+  filter/myriarch.contents.masked:
+    error_mode: silent
+    log_conditions:
+      - Index(Concat([log.attributes, log.body], " "), "****") >= 0
+  filter/myriarch.contents.no_service:
+    error_mode: silent
+    log_conditions:
+      - resource.attributes["service.name"] == nil
+  filter/myriarch.contents.no_severity:
+    error_mode: silent
+    log_conditions:
+      - log.severity_number == 0
+  filter/myriarch.contents.no_time:
+    error_mode: silent
+    log_conditions:
+      - log.time_unix_nano == 0
+  filter/myriarch.contents.service_bit_0:
+    error_mode: silent
+    log_conditions:
+      - Substring(SHA256(Concat([resource.attributes["service.name"]], " ")), 0, 1) < "8"
+  filter/myriarch.contents.service_bit_1:
+    error_mode: silent
+    log_conditions:
+      - Substring(SHA256(Concat([resource.attributes["service.name"]], " ")), 1, 1) < "8"
+  filter/myriarch.contents.service_bit_2:
+    error_mode: silent
+    log_conditions:
+      - Substring(SHA256(Concat([resource.attributes["service.name"]], " ")), 2, 1) < "8"
+  filter/myriarch.contents.text_body:
+    error_mode: silent
+    log_conditions:
+      - IsString(log.body)
+  filter/myriarch.contents.time_off:
+    error_mode: silent
+    log_conditions:
+      - log.time_unix_nano != 0 and (log.time_unix_nano > UnixNano(Now()) + 600000000000 or (log.observed_time_unix_nano != 0 and log.time_unix_nano < log.observed_time_unix_nano - 600000000000) or (log.observed_time_unix_nano == 0 and log.time_unix_nano < UnixNano(Now()) - 600000000000))
+receivers:
+  otlp:
+    protocols:
+      http: {}
+service:
+  pipelines:
+    logs:
+      exporters:
+        - otlp_http
+        - forward/myriarch.contents
+      receivers:
+        - otlp
+    logs/myriarch.contents:
+      exporters:
+        - forward/myriarch.contents.sample
+      processors:
+        - filter/myriarch.contents
+      receivers:
+        - forward/myriarch.contents
+    logs/myriarch.contents.error:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.error
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.host_bit_0:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.host_bit_0
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.host_bit_1:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.host_bit_1
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.host_bit_2:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.host_bit_2
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.keep-original:
+      exporters:
+        - nop/myriarch.contents
+      receivers:
+        - forward/myriarch.contents
+    logs/myriarch.contents.masked:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.masked
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.no_service:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.no_service
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.no_severity:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.no_severity
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.no_time:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.no_time
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.service_bit_0:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.service_bit_0
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.service_bit_1:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.service_bit_1
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.service_bit_2:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.service_bit_2
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.text_body:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.text_body
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.time_off:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.time_off
+      receivers:
+        - forward/myriarch.contents.sample
+    traces:
+      exporters:
+        - otlp_http
+      receivers:
+        - otlp
+  telemetry:
+    logs:
+      level: info
+      processors:
+        - batch:
+            export_timeout: 2000
+            exporter:
+              otlp:
+                certificate: ${env:MYRIARCH_CA_FILE:-null}
+                compression: gzip
+                endpoint: https://myriarch.invalid/otlp/v1/logs
+                headers:
+                  - name: Authorization
+                    value: Bearer ${env:MYRIARCH_ENROLLMENT_TOKEN}
+                protocol: http/protobuf
+                timeout: 2000
+            max_export_batch_size: 256
+            max_queue_size: 256
+            schedule_delay: 5000
+    metrics:
+      readers:
+        - pull:
+            exporter:
+              prometheus:
+                host: localhost
+                port: 8888
+                without_scope_info: true
+                without_type_suffix: true
+                without_units: true
+        - periodic:
+            exporter:
+              otlp:
+                certificate: ${env:MYRIARCH_CA_FILE:-null}
+                compression: gzip
+                endpoint: https://myriarch.invalid/otlp/v1/metrics
+                headers:
+                  - name: Authorization
+                    value: Bearer ${env:MYRIARCH_ENROLLMENT_TOKEN}
+                protocol: http/protobuf
+                timeout: 3000
+            interval: 30000
+            timeout: 3000
