@@ -209,10 +209,9 @@ record TelemetryPlan(
 
         /** The second sampler of sample-traces keeps all that the first has chosen. */
         private double share(String processor) {
-            return processor.endsWith(".presampled")
-                    ? 1
-                    : number(config.at("processors").at(processor).at("sampling_percentage"), 100)
-                            / 100;
+            Value percentage = config.at("processors").at(processor).at("sampling_percentage");
+            return ContentShares.passed(processor, config)
+                    .orElse(processor.endsWith(".presampled") ? 1 : number(percentage, 100) / 100);
         }
 
         private boolean reports(String id) {

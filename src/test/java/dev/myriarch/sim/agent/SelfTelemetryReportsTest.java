@@ -1,7 +1,10 @@
 package dev.myriarch.sim.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import dev.myriarch.fleet.assignment.FleetRenderer;
+import dev.myriarch.lib.base.names.ContentCheck;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
@@ -150,6 +153,46 @@ final class SelfTelemetryReportsTest {
         assertThat(TelemetryPlan.of(config, config).orElseThrow().exporters())
                 .extracting(exporter -> exporter.stage().in())
                 .containsExactly(40 * 0.5 + 10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"batch,0", "transform/mask,0.03"})
+    void contentCountersShowTheSampleAndWhetherLogsAreMasked(String processor, double masked) {
+        Snapshot snapshot =
+                TestRepository.empty()
+                        .blueprint(
+                                "base",
+                                """
+                                receivers: {otlp: {protocols: {http: {}}}}
+                                processors: {batch: {}, transform/mask: {log_statements: ['set(log.body, "****")']}}
+                                exporters: {otlp_http: {endpoint: "http://backend"}}
+                                service: {pipelines: {logs: {receivers: [otlp], processors: [%s], exporters: [otlp_http]}}}
+                                """
+                                        .formatted(processor))
+                        .object(
+                                "Fleet",
+                                "hosts",
+                                "blueprint: base\nselfTelemetry: {enabled: true, contents: {oneIn: 4}}")
+                        .snapshot();
+        Value config =
+                FleetRenderer.tree(
+                        (RenderResult.Rendered)
+                                snapshot.render(
+                                        snapshot.fleets().getFirst(),
+                                        new AgentContext(
+                                                "", Map.of(), Map.of(), Optional.empty())));
+
+        TelemetryPlan plan = TelemetryPlan.of(config, config).orElseThrow();
+
+        assertThat(plan.processors())
+                .filteredOn(stage -> ContentCheck.ofProcessor(stage.id()).isPresent())
+                .hasSameSizeAs(ContentCheck.values())
+                .allSatisfy(stage -> assertThat(stage.in()).isCloseTo(40 / 4.0, within(1e-6)))
+                .filteredOn(stage -> stage.id().equals(ContentCheck.MASKED.processorId()))
+                .singleElement()
+                .satisfies(stage ->
+                        assertThat(1 - stage.out() / stage.in()).isCloseTo(masked, within(1e-6)));
+        assertThat(plan.exporters()).extracting(each -> each.stage().in()).containsExactly(40.0);
     }
 
     /** The pipelines of the recordings, as the server renders them. */
