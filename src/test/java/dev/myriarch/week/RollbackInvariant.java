@@ -95,29 +95,15 @@ final class RollbackInvariant implements Invariant {
                 .forEach(value -> undone.add(new FleetValue(request.fleet(), value)));
     }
 
-    /**
-     * A person who commits a value again wants it back. One who removes {@code after} promotes what
-     * an undo in staging has withdrawn.
-     */
+    /** A person who commits a value again wants it back. */
     @Override
     public void observe() {
         rolledBack.entrySet().removeIf(each -> each.getValue().isEdited(world, each.getKey()));
         List<GitBranch.Entry> commits = world.git.commits();
         for (GitBranch.Entry commit : commits.subList(seenCommits, commits.size())) {
             undone.removeIf(each -> world.git.added(commit, each.fleet()).contains(each.value()));
-            undone.removeIf(each ->
-                    removesUpstream(commit, each.fleet())
-                            && undone.contains(
-                                    new FleetValue(each.fleet().staging(), each.value())));
         }
         seenCommits = commits.size();
-    }
-
-    private boolean removesUpstream(GitBranch.Entry commit, FleetId fleet) {
-        return fleet.isProduction()
-                && commit.index() > 0
-                && world.git.parent(commit).tree().hasUpstream(fleet)
-                && !commit.tree().hasUpstream(fleet);
     }
 
     @Override

@@ -46,7 +46,8 @@ public final class PreviewCapability implements Capability {
                                 core.repository().revisions(),
                                 core.stores().repository().rendered(),
                                 core.versions().targets()::version,
-                                rollouts.repairedUndos()::include),
+                                rollouts.repairedUndos()::include,
+                                RecoveryWiring.endedPins(core)::neededBy),
                         rollouts.promotionForecast(),
                         new Previewer.Rollouts(
                                 new RolloutViewsPg(core.database()),

@@ -3,6 +3,7 @@ package dev.myriarch.app.module;
 import dev.myriarch.delivery.preview.RenderLimiter;
 import dev.myriarch.delivery.promotion.SoakSkips;
 import dev.myriarch.delivery.promotion.controller.WithdrawnPromotions;
+import dev.myriarch.delivery.recovery.EndedPins;
 import dev.myriarch.delivery.recovery.FleetContext;
 import dev.myriarch.delivery.recovery.FleetReverts;
 import dev.myriarch.delivery.recovery.RevisionReconciler;
@@ -107,6 +108,7 @@ final class RecoveryWiring {
                         context,
                         new WithdrawnPromotions(PromotionWiring.store(core))::include,
                         repairs::include,
+                        endedPins(core)::neededBy,
                         core.repository().assignment()::reassign);
         var plans = new ActionPlanBodies(rendered, redactor, () -> hasMixedVersions(core));
         this.bodies =
@@ -195,5 +197,13 @@ final class RecoveryWiring {
 
     Map<Operation, ApiHandler> handlers() {
         return handlers;
+    }
+
+    static EndedPins endedPins(Core core) {
+        RevisionCache revisions = core.repository().revisions();
+        return new EndedPins(
+                revisions.store(),
+                new FleetRenderer(core.stores().inventory().agents(), revisions),
+                PromotionWiring.store(core));
     }
 }

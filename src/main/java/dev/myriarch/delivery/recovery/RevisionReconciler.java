@@ -29,6 +29,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -44,6 +45,7 @@ public final class RevisionReconciler {
     private final Consumer<List<AgentId>> reassign;
     private final BiPredicate<String, String> isWithdrawn;
     private final BiPredicate<Pin, Snapshot> isRepaired;
+    private final Function<Snapshot, List<Pin>> endedPins;
 
     /** By suspended pin, the rolled back fix that did not restore it; it only saves work. */
     private final Map<UUID, FleetRevisions.Entry> judged = new ConcurrentHashMap<>();
@@ -56,19 +58,25 @@ public final class RevisionReconciler {
     /** The pins whose revert had started when the revisions were last recorded. */
     private volatile Set<UUID> started = Set.of();
 
+    /** The last recorded revision, for which ended pins were checked; it only saves work. */
+    private volatile String recorded = "";
+
     /**
      * @param isWithdrawn whether a fleet's promotion of a revision is withdrawn
      * @param isRepaired see {@link FleetRenderer#judge}
+     * @param endedPins see {@link EndedPins#neededBy}
      * @param reassign evaluates agents with the current pins
      */
     public RevisionReconciler(
             FleetContext context,
             BiPredicate<String, String> isWithdrawn,
             BiPredicate<Pin, Snapshot> isRepaired,
+            Function<Snapshot, List<Pin>> endedPins,
             Consumer<List<AgentId>> reassign) {
         this.context = context;
         this.isWithdrawn = isWithdrawn;
         this.isRepaired = isRepaired;
+        this.endedPins = endedPins;
         this.reassign = reassign;
     }
 
@@ -101,7 +109,8 @@ public final class RevisionReconciler {
                         .filter(Pin::holds)
                         .map(pin -> own.reverted(pin.id(), pin.revision(), pin.request().at()))
                         .orElse(own));
-        List<AuditEvent> records = passPinsOn(active, next);
+        List<AuditEvent> records = new ArrayList<>(restoreEndedPins(active, next));
+        records.addAll(passPinsOn(active, next));
         passRevisionsOn(active, next);
         settle(active, next);
         List<FleetRevisions> changed =
@@ -112,7 +121,24 @@ public final class RevisionReconciler {
         // The plan must know of every stopped rollout and every pin, also if an event was lost.
         context.revisions().invalidate();
         context.revisions().reloadPins();
+        if (isStored) {
+            recorded = active.revision();
+        }
         return isStored;
+    }
+
+    /** Returns their audit entries. */
+    private List<AuditEvent> restoreEndedPins(Snapshot active, Map<String, FleetRevisions> fleets) {
+        List<Pin> needed = recorded.equals(active.revision()) ? List.of() : endedPins.apply(active);
+        for (Pin ended : needed) {
+            Pin pin = requestedAgain(ended, ended.fleet());
+            fleets.computeIfPresent(
+                    pin.fleet(),
+                    (_, own) ->
+                            own.reverted(pin.id(), pin.revision(), context.clock().instant())
+                                    .withPin(Optional.of(pin)));
+        }
+        return needed.stream().map(pin -> restored(active, pin, false)).toList();
     }
 
     /** Returns the audit entries of the pins that it releases because their fleet is gone. */

@@ -32,6 +32,7 @@ public final class AssignmentDryRun {
     private final MovedAgents moved;
     private final Function<Fleet, Optional<SemanticVersion>> versions;
     private final BiPredicate<Pin, Snapshot> isRepaired;
+    private final Function<Snapshot, List<Pin>> endedPins;
 
     /** Receives the decision for each agent, on the calling thread. */
     @FunctionalInterface
@@ -42,6 +43,7 @@ public final class AssignmentDryRun {
     /**
      * @param versions the target version of a fleet, which Git alone does not know
      * @param isRepaired see {@link FleetRenderer#judge}
+     * @param endedPins the ended pins that a revision would restore
      */
     public AssignmentDryRun(
             AgentStore agents,
@@ -49,7 +51,8 @@ public final class AssignmentDryRun {
             RevisionCache revisions,
             RenderedConfigs configs,
             Function<Fleet, Optional<SemanticVersion>> versions,
-            BiPredicate<Pin, Snapshot> isRepaired) {
+            BiPredicate<Pin, Snapshot> isRepaired,
+            Function<Snapshot, List<Pin>> endedPins) {
         this.agents = new AgentScan(agents, assignments);
         this.components = new ComponentSets(agents);
         this.revisions = revisions;
@@ -58,6 +61,7 @@ public final class AssignmentDryRun {
         this.moved = new MovedAgents(agents, revisions, configs);
         this.versions = versions;
         this.isRepaired = isRepaired;
+        this.endedPins = endedPins;
     }
 
     /**
@@ -112,6 +116,7 @@ public final class AssignmentDryRun {
     public List<PinOutcome> run(
             Snapshot candidate, BiPredicate<String, String> isWithdrawn, Listener listener) {
         Map<String, Pin> then = new TreeMap<>(revisions.reloadPins());
+        endedPins.apply(candidate).forEach(pin -> then.putIfAbsent(pin.fleet(), pin));
         Map<String, PinOutcome> pins = new TreeMap<>();
         Map<String, Pin> staying = new TreeMap<>();
         for (Pin pin : then.values().stream().filter(Pin::stands).toList()) {

@@ -28,7 +28,7 @@ public record Pin(
         ACTIVE,
         /** The agents of the fleet are not evaluated with the active revision yet. */
         RELEASING,
-        /** See {@link Pin#isSuspended}: the store returns no other released pin. */
+        /** See {@link Pin#isSuspended}: {@link RevisionStore#pins} has no other released pin. */
         RELEASED
     }
 

@@ -42,6 +42,12 @@ public interface RevisionStore {
     /** By fleet; of the released ones only those that are {@link Pin#isSuspended suspended}. */
     Map<String, Pin> pins();
 
+    /**
+     * The last pin of each fleet, if it has ended without an operator's unpin. It keeps the name
+     * that the fleet had then.
+     */
+    List<Pin> pinsEndedByGit();
+
     boolean isRolledBack(UUID rollout);
 
     /**

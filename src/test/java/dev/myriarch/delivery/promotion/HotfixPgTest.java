@@ -174,6 +174,7 @@ final class HotfixPgTest {
                         lab.database.fleetContext(),
                         (_, _) -> false,
                         (_, _) -> false,
+                        _ -> List.of(),
                         evaluated::addAll);
         assertThat(leader.record(lab.active())).isTrue();
 

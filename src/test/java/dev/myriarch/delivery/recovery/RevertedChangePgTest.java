@@ -275,7 +275,12 @@ class RevertedChangePgTest {
         Snapshot judged = lab.active();
         fleet.activate("r5", lab.repository("fixed", ""));
 
-        new RevisionReconciler(fleet.fleetContext(), (_, _) -> false, (_, _) -> false, _ -> {})
+        new RevisionReconciler(
+                        fleet.fleetContext(),
+                        (_, _) -> false,
+                        (_, _) -> false,
+                        _ -> List.of(),
+                        _ -> {})
                 .reconcilePins(judged);
 
         assertThat(lab.pin()).isEmpty();
@@ -291,6 +296,7 @@ class RevertedChangePgTest {
                                         fleet.fleetContext(),
                                         (_, _) -> false,
                                         (_, _) -> false,
+                                        _ -> List.of(),
                                         _ -> {})
                                 .record(lab.active()))
                 .isTrue();
@@ -496,7 +502,7 @@ class RevertedChangePgTest {
         List<BusEvent> events = new ArrayList<>();
         var _ = context.bus().subscribe("test", events::add);
 
-        new RevisionReconciler(context, (_, _) -> false, (_, _) -> false, _ -> {})
+        new RevisionReconciler(context, (_, _) -> false, (_, _) -> false, _ -> List.of(), _ -> {})
                 .reconcilePins(lab.active());
 
         assertThat(events).isEmpty();

@@ -11,6 +11,7 @@ import dev.myriarch.delivery.promotion.pg.PendingPromotionEvents;
 import dev.myriarch.delivery.promotion.pg.PromotionStorePg;
 import dev.myriarch.delivery.promotion.upstream.AnalysisSoakWatches;
 import dev.myriarch.delivery.promotion.upstream.UpstreamObserver;
+import dev.myriarch.delivery.recovery.EndedPins;
 import dev.myriarch.delivery.recovery.FleetContext;
 import dev.myriarch.delivery.recovery.RevisionReconciler;
 import dev.myriarch.delivery.recovery.pg.RevertStorePg;
@@ -49,6 +50,7 @@ import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.KnownRejections;
 import dev.myriarch.fleet.assignment.MovedAgents;
+import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.fleet.assignment.RevisionChoice;
 import dev.myriarch.fleet.assignment.StoppedChanges;
@@ -314,7 +316,8 @@ public final class FleetInDatabase implements AutoCloseable {
                         revisions,
                         new RenderedConfigStorePg(database()),
                         targets::version,
-                        (_, _) -> false),
+                        (_, _) -> false,
+                        this::endedPins),
                 promotions().forecast(new CommitHistoryPg(database())),
                 new Previewer.Rollouts(
                         new RolloutViewsPg(database()),
@@ -443,6 +446,7 @@ public final class FleetInDatabase implements AutoCloseable {
                                     fleetContext(),
                                     new WithdrawnPromotions(promotionStore())::include,
                                     (_, _) -> false,
+                                    this::endedPins,
                                     assignment::reassign);
                     reconciler.reconcilePins(
                             promotions()
@@ -651,5 +655,11 @@ public final class FleetInDatabase implements AutoCloseable {
 
     private ConfigHash desired(int number) {
         return assignment(number).desired().orElseThrow();
+    }
+
+    private List<Pin> endedPins(Snapshot commit) {
+        FleetContext context = fleetContext();
+        return new EndedPins(context.revisions().store(), context.renderer(), promotionStore())
+                .neededBy(commit);
     }
 }

@@ -25,14 +25,18 @@ public final class FleetRevisionsPg {
               WHERE fleet = p.fleet AND state = 'good' ORDER BY position DESC LIMIT 1))
             """;
 
-    private static final String PINS =
+    private static final String SELECT_PINS =
             """
             SELECT fleet, id, state, revision, reverted_revision, git_range, requested_by, reason, expedited,
               requested_at, pinned_since, checked_revision, remaining::text AS remaining, COALESCE(declared_as, fleet) AS declared_as,
               COALESCE(reverted_declared_as, fleet) AS reverted_declared_as
             FROM fleet_pins p WHERE
-            """
-                    + IS_OPEN;
+            """;
+
+    private static final String PINS = SELECT_PINS + IS_OPEN;
+
+    private static final String PINS_ENDED_BY_GIT =
+            SELECT_PINS + "p.released_by = 'gitops' AND " + IS_OPEN + " IS NOT TRUE";
 
     /** Writers take it last, so that they hold it briefly. */
     private static final String LOCK =
@@ -115,6 +119,10 @@ public final class FleetRevisionsPg {
     static Map<String, Pin> pins(Jdbc jdbc, String locking) {
         return jdbc.list(PINS + locking, Jdbc.Binder.NONE, FleetRevisionsPg::pin).stream()
                 .collect(Collectors.toUnmodifiableMap(Pin::fleet, pin -> pin));
+    }
+
+    static List<Pin> pinsEndedByGit(Jdbc jdbc) {
+        return jdbc.list(PINS_ENDED_BY_GIT, Jdbc.Binder.NONE, FleetRevisionsPg::pin);
     }
 
     private static Pin pin(Row row) {

@@ -205,6 +205,11 @@ public final class RevisionStorePg implements RevisionStore {
     }
 
     @Override
+    public List<Pin> pinsEndedByGit() {
+        return FleetRevisionsPg.pinsEndedByGit(database);
+    }
+
+    @Override
     public boolean isRolledBack(UUID rollout) {
         return database.one(ROLLED_BACK, parameters -> parameters.uuid(rollout), _ -> true)
                 .isPresent();

@@ -49,6 +49,7 @@ class PlanCostPgTest {
                             server.fleetContext(TestRevisions.cache(database, server.clock())),
                             (_, _) -> false,
                             (_, _) -> false,
+                            _ -> List.of(),
                             _ -> {});
             assertThat(revisions.record(server.snapshot().current().orElseThrow())).isTrue();
             server.replica(database).plan();

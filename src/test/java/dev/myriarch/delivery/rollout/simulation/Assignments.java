@@ -6,6 +6,7 @@ import dev.myriarch.fleet.assignment.AssignmentDecider;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -46,6 +47,7 @@ final class Assignments {
                         world.services().context(),
                         (_, _) -> false,
                         (_, _) -> false,
+                        _ -> List.of(),
                         ids -> ids.forEach(this::evaluate));
         Optional<Snapshot> active =
                 pending > 0

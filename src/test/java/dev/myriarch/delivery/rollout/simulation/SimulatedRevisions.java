@@ -121,6 +121,11 @@ final class SimulatedRevisions implements RevisionStore {
     }
 
     @Override
+    public List<Pin> pinsEndedByGit() {
+        throw new UnsupportedOperationException("the simulation restores no ended pin");
+    }
+
+    @Override
     public Map<String, Pin> pins() {
         Map<String, Pin> open = new TreeMap<>();
         pins.forEach((fleet, row) -> {
