@@ -9,59 +9,73 @@ processors:
   filter/myriarch.contents:
     error_mode: silent
     log_conditions:
-      - log.severity_text != nil and UUID() >= "19999999"
+      - conditions:
+          - log.severity_text != nil and UUID() >= "19999999"
   filter/myriarch.contents.error:
     error_mode: silent
     log_conditions:
-      - log.severity_number >= SEVERITY_NUMBER_ERROR
+      - conditions:
+          - log.severity_number >= SEVERITY_NUMBER_ERROR
   filter/myriarch.contents.host_bit_0:
     error_mode: silent
     log_conditions:
-      - Substring(SHA256(Concat([resource.attributes["host.name"]], " ")), 0, 1) < "8"
+      - conditions:
+          - Substring(SHA256(Concat([resource.attributes["host.name"]], " ")), 0, 1) < "8"
   filter/myriarch.contents.host_bit_1:
     error_mode: silent
     log_conditions:
-      - Substring(SHA256(Concat([resource.attributes["host.name"]], " ")), 1, 1) < "8"
+      - conditions:
+          - Substring(SHA256(Concat([resource.attributes["host.name"]], " ")), 1, 1) < "8"
   filter/myriarch.contents.host_bit_2:
     error_mode: silent
     log_conditions:
-      - Substring(SHA256(Concat([resource.attributes["host.name"]], " ")), 2, 1) < "8"
+      - conditions:
+          - Substring(SHA256(Concat([resource.attributes["host.name"]], " ")), 2, 1) < "8"
   filter/myriarch.contents.masked:
     error_mode: silent
     log_conditions:
-      - Index(Concat([log.attributes, log.body], " "), "****") >= 0
+      - conditions:
+          - Index(Concat([log.attributes, log.body], " "), "****") >= 0
   filter/myriarch.contents.no_service:
     error_mode: silent
     log_conditions:
-      - resource.attributes["service.name"] == nil
+      - conditions:
+          - resource.attributes["service.name"] == nil
   filter/myriarch.contents.no_severity:
     error_mode: silent
     log_conditions:
-      - log.severity_number == 0
+      - conditions:
+          - log.severity_number == 0
   filter/myriarch.contents.no_time:
     error_mode: silent
     log_conditions:
-      - log.time_unix_nano == 0
+      - conditions:
+          - log.time_unix_nano == 0
   filter/myriarch.contents.service_bit_0:
     error_mode: silent
     log_conditions:
-      - Substring(SHA256(Concat([resource.attributes["service.name"]], " ")), 0, 1) < "8"
+      - conditions:
+          - Substring(SHA256(Concat([resource.attributes["service.name"]], " ")), 0, 1) < "8"
   filter/myriarch.contents.service_bit_1:
     error_mode: silent
     log_conditions:
-      - Substring(SHA256(Concat([resource.attributes["service.name"]], " ")), 1, 1) < "8"
+      - conditions:
+          - Substring(SHA256(Concat([resource.attributes["service.name"]], " ")), 1, 1) < "8"
   filter/myriarch.contents.service_bit_2:
     error_mode: silent
     log_conditions:
-      - Substring(SHA256(Concat([resource.attributes["service.name"]], " ")), 2, 1) < "8"
+      - conditions:
+          - Substring(SHA256(Concat([resource.attributes["service.name"]], " ")), 2, 1) < "8"
   filter/myriarch.contents.text_body:
     error_mode: silent
     log_conditions:
-      - IsString(log.body)
+      - conditions:
+          - IsString(log.body)
   filter/myriarch.contents.time_off:
     error_mode: silent
     log_conditions:
-      - log.time_unix_nano != 0 and (log.time_unix_nano > UnixNano(Now()) + 600000000000 or (log.observed_time_unix_nano != 0 and log.time_unix_nano < log.observed_time_unix_nano - 600000000000) or (log.observed_time_unix_nano == 0 and log.time_unix_nano < UnixNano(Now()) - 600000000000))
+      - conditions:
+          - log.time_unix_nano != 0 and (log.time_unix_nano > UnixNano(Now()) + 600000000000 or (log.observed_time_unix_nano != 0 and log.time_unix_nano < log.observed_time_unix_nano - 600000000000) or (log.observed_time_unix_nano == 0 and log.time_unix_nano < UnixNano(Now()) - 600000000000))
 receivers:
   otlp:
     protocols:

@@ -19,14 +19,7 @@ final class ContentShares {
     /** Empty for any other processor. */
     static OptionalDouble passed(String processor, Value config) {
         if (processor.equals(ContentCheck.SAMPLER)) {
-            Matcher limit =
-                    SAMPLER_LIMIT.matcher(
-                            String.join(
-                                    " ",
-                                    config.at("processors")
-                                            .at(processor)
-                                            .at("log_conditions")
-                                            .textsOrEmpty()));
+            Matcher limit = SAMPLER_LIMIT.matcher(config.at("processors").at(processor).toString());
             return limit.find()
                     ? OptionalDouble.of(Long.parseLong(limit.group(1), 16) / (double) 0xffff_ffffL)
                     : OptionalDouble.empty();

@@ -2,6 +2,11 @@ package dev.myriarch.delivery.temporary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
+import dev.myriarch.lib.base.names.ContentCheck;
+import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
 import dev.myriarch.fleet.blueprint.render.RequiredProcessor;
@@ -124,6 +129,23 @@ class TemporaryConfigTest {
     void aTapDoesNotReplaceTheDefaultMetricsReader() {
         assertThat(with(new Probe.Tap("logs/in", false)).at("service").at("telemetry"))
                 .isEqualTo(yaml(BASE).at("service").at("telemetry"));
+    }
+
+    @Test
+    void aDebugLogRemovesTheContentCountersWhichWouldLogEveryRecord() throws IOException {
+        String base =
+                Files.readString(
+                                Path.of(
+                                        "src/test/resources/golden/blueprint/self-telemetry/contents.yaml"))
+                        .replace(SelfTelemetry.endpointAt(SelfTelemetry.PLACEHOLDER_URL), URL);
+
+        assertThat(base).contains(ContentCheck.SAMPLER);
+        assertThat(with(base, OLD_NAMES, new Probe.DebugLog()).toString())
+                .doesNotContain(ContentCheck.NAME);
+        assertThat(ContentBranch.isIn(with(base, OLD_NAMES, new Probe.Tap("logs", false))))
+                .isTrue();
+        assertThat(refusal(base, OLD_NAMES, new Probe.Tap("logs/" + ContentCheck.NAME, false)))
+                .endsWith("it has logs, traces");
     }
 
     @Test

@@ -65,7 +65,10 @@ final class ContentConditions {
     private static Value filter(String condition) {
         Map<String, Value> settings = new LinkedHashMap<>();
         settings.put("error_mode", Value.of("silent"));
-        settings.put("log_conditions", Value.ofTexts(List.of(condition)));
+        // Collectors report a plain list in this form, which would leave the configuration
+        // unverified.
+        Value group = new Value.Mapping(Map.of("conditions", Value.ofTexts(List.of(condition))));
+        settings.put("log_conditions", new Value.Sequence(List.of(group)));
         return new Value.Mapping(settings);
     }
 }
