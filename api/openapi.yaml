@@ -3836,7 +3836,8 @@ paths:
         fleet_mismatch or rollout_blocking (409), no_target_version, unsupported_distribution,
         distribution_without_opamp, unknown_version, unknown_supervisor_version or server_settings (412), invalid_value,
         unknown_attribute, platform_not_supported or version_not_allowed (422), and preparing (503), which
-        means the request can be retried after Retry-After.
+        means the request can be retried after Retry-After. After an unknown version, a second issue
+        release_list_unavailable has the cause if the server's release check fails or is turned off.
       requestBody:
         required: true
         content:

@@ -854,6 +854,8 @@ function Get-Plan([string]$Token) {
             $code = Get-ProblemCode $file
             if ($code -eq '') { $code = "http_$($answer.Status)" }
             if ($code -ceq 'distribution_without_opamp') { Stop-Install 'plan_rejected' "${code}: the distribution of this fleet $LacksOpamp" }
+            $cause = Get-IssueMessage $file 'release_list_unavailable'
+            if ($cause -ne '') { Stop-Install 'plan_rejected' "${code}: the server does not know this release, because $cause; see its Releases page" }
             Stop-Install 'plan_rejected' "${code}: docs/operate/install-a-host.md says what to do"
         }
         Start-Sleep -Seconds $pause
@@ -884,6 +886,17 @@ function Get-ProblemCode([string]$File) {
         return ''
     }
     return ''
+}
+
+# The message of the issue with this code, without what a terminal would obey.
+function Get-IssueMessage([string]$File, [string]$Code) {
+    try {
+        $issues = @(([System.IO.File]::ReadAllText($File) | ConvertFrom-Json).issues | Where-Object { $_.code -ceq $Code })
+        $message = "$($issues[0].message)" -replace '[^ -~]', ''
+        return $message.Substring(0, [Math]::Min(600, $message.Length))
+    } catch {
+        return ''
+    }
 }
 
 function Stop-Plan([string]$Problem) {

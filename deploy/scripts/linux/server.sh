@@ -162,8 +162,15 @@ problem_code() {
     -e 's/.*"code" *: *"\([a-z][a-z0-9_]\{1,62\}\)".*/\1/p'
 }
 
+# The message of the issue with the code $1, without what a terminal would obey.
+issue_message() {
+  tr -cd '[:print:]' <"$plan" | head -c 65536 |
+    sed -nE 's/.*"code" *: *"'"$1"'" *,[^}]*"message" *: *"(([^"\\]|\\.)*)".*/\1/p' |
+    sed 's/\\\(["\\/]\)/\1/g' | cut -c1-600
+}
+
 refused() {
-  local code next='check the server log'
+  local code cause next='check the server log'
   code=$(problem_code)
   case $code in
     unauthorized) next='the token is unknown, revoked or expired: create a new one. A server that requires client certificates also needs --client-cert' ;;
@@ -175,7 +182,10 @@ refused() {
     no_target_version) next='the fleet has no target version: choose one' ;;
     version_not_allowed) next='the fleet does not allow this --collector-version' ;;
     platform_not_supported) next="the server has no files for linux/$architecture" ;;
-    unknown_version | unknown_supervisor_version) next='the server does not know this release' ;;
+    unknown_version | unknown_supervisor_version)
+      cause=$(issue_message release_list_unavailable)
+      next="the server does not know this release${cause:+, because $cause}; see its Releases page"
+      ;;
     unsupported_distribution) next='the server settings do not declare the distribution of this fleet' ;;
     distribution_without_opamp) next="the distribution of this fleet $LACKS_OPAMP" ;;
     server_settings) next='the server settings do not allow it: see the server log' ;;

@@ -44,6 +44,19 @@ describe('adding a host', () => {
     expect(show.disabled).toBe(true);
   });
 
+  it('names a failed release check and its cause', async () => {
+    const api = await startApi();
+    const source = { enabled: true, name: 'mirror', problem: 'mirror has an unknown CA' };
+    api.override('/releases', {
+      status: 200,
+      body: { items: [], total: 0, limit: 500, offset: 0, source },
+    });
+    renderPage(<InstallPage />, '/install');
+
+    const notice = await screen.findByText(/mirror has an unknown CA/);
+    expect(notice.textContent).toContain("The server can't check for releases");
+  });
+
   it('puts the token into the command in the browser and nowhere else', async () => {
     const api = await open();
     fireEvent.click(screen.getByLabelText(/From the command/));

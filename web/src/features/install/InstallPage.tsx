@@ -30,6 +30,7 @@ import {
 import styles from './InstallPage.module.css';
 import { KubernetesSteps } from './KubernetesSteps';
 import { LinuxFields } from './LinuxFields';
+import { ReleaseCheckNotice } from './ReleaseCheckNotice';
 import { TokenField } from './TokenField';
 
 const TABS = [
@@ -108,6 +109,7 @@ function Steps({ bundles }: { bundles: InstallBundles }) {
   };
   return (
     <div className={styles.steps}>
+      <ReleaseCheckNotice fleet={host.fleet} />
       <Panel title="1. Describe the host">
         <HostForm
           host={host}

@@ -48,6 +48,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Serves installers to new hosts, and install commands to users. */
@@ -70,7 +71,8 @@ public final class InstallCapability implements Capability {
             Preparation.Source artifacts,
             HostGrants grants,
             TrustedRoot trustedRoot,
-            Distributions distributions) {}
+            Distributions distributions,
+            Function<String, Optional<String>> releaseListProblems) {}
 
     public InstallCapability(
             ServerSettings settings, Core core, Others others, Lifecycle lifecycle) {
@@ -148,6 +150,7 @@ public final class InstallCapability implements Capability {
                                         new RolloutStorePg(core.database())),
                                 (distribution, version) ->
                                         releases.find(distribution, version).isPresent(),
+                                others.releaseListProblems(),
                                 others.artifacts(),
                                 others.grants(),
                                 others.distributions()),

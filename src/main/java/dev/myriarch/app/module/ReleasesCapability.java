@@ -40,7 +40,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -62,10 +64,17 @@ public final class ReleasesCapability implements Capability {
     private final Counter looks;
     private final Gauge newest;
 
+    /** The feeds that this process has checked or found not due. */
+    private final Set<Feed> seenFeeds = ConcurrentHashMap.newKeySet();
+
     /** A source of releases, and how its last checks went. */
     private record Feed(ReleaseSource source, SourceState.Store state) {
         ReleaseHandlers.Source shown(boolean enabled) {
             return new ReleaseHandlers.Source(enabled, source.name(), state);
+        }
+
+        Optional<String> problem() {
+            return state.load().problem();
         }
     }
 
@@ -148,6 +157,16 @@ public final class ReleasesCapability implements Capability {
 
     Optional<ReleaseSummaryDto> latestCollector(SemanticVersion version) {
         return handlers.summaryOfLatest(DistributionNames.DEFAULT, version);
+    }
+
+    /** Why the server may lack published releases of a distribution. */
+    public Optional<String> listProblem(String distribution) {
+        if (!settings.enabled() && !declared.containsKey(distribution)) {
+            return Optional.of("the server does not check for releases: releases.enabled is false");
+        }
+        return declared.getOrDefault(distribution, upstream)
+                .problem()
+                .map(cause -> "the server's last release check failed: " + cause);
     }
 
     @Override
@@ -245,6 +264,9 @@ public final class ReleasesCapability implements Capability {
     }
 
     private void look(Feed feed, ReleaseTracker.Rules rules, boolean isAsked) {
+        // A restart often comes with the setting that a failed check lacked, such as a CA or a
+        // proxy.
+        boolean isRetry = seenFeeds.add(feed) && feed.problem().isPresent();
         ReleaseTracker.Outcome outcome =
                 new ReleaseTracker(
                                 feed.source(),
@@ -261,15 +283,12 @@ public final class ReleasesCapability implements Capability {
                                 feed.state(),
                                 core.clock(),
                                 this::tell)
-                        .look(isAsked);
+                        .look(isAsked || isRetry);
         if (outcome != ReleaseTracker.Outcome.NOT_DUE) {
             looks.increment(outcome.name().toLowerCase(Locale.ROOT));
         }
         if (outcome == ReleaseTracker.Outcome.FAILED) {
-            LOG.log(
-                    Level.WARNING,
-                    "cannot check for new releases: {0}",
-                    feed.state().load().problem().orElse(""));
+            LOG.log(Level.WARNING, "cannot check for new releases: {0}", feed.problem().orElse(""));
         }
     }
 

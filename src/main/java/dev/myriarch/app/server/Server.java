@@ -116,18 +116,6 @@ public final class Server {
             listeners.main().paceNewAgents(opamp.server().capacity());
         }
         ArtifactCapability artifacts = new ArtifactCapability(settings, core, lifecycle);
-        InstallCapability install =
-                new InstallCapability(
-                        settings,
-                        core,
-                        new InstallCapability.Others(
-                                auth.agents(),
-                                certificates,
-                                artifacts.source(),
-                                artifacts.grants(),
-                                artifacts.trustedRoot(),
-                                artifacts.distributions()),
-                        lifecycle);
         RolloutCapability rollouts =
                 new RolloutCapability(
                         settings.rollouts(),
@@ -168,6 +156,19 @@ public final class Server {
                         core,
                         rollouts.fleetsBehind(),
                         notifications::tellOfReleases,
+                        lifecycle);
+        InstallCapability install =
+                new InstallCapability(
+                        settings,
+                        core,
+                        new InstallCapability.Others(
+                                auth.agents(),
+                                certificates,
+                                artifacts.source(),
+                                artifacts.grants(),
+                                artifacts.trustedRoot(),
+                                artifacts.distributions(),
+                                releases::listProblem),
                         lifecycle);
         ReplicasCapability replicas =
                 new ReplicasCapability(settings, core, opamp.server(), lifecycle);

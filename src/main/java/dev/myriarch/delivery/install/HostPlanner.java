@@ -18,6 +18,7 @@ import dev.myriarch.lib.base.names.SupervisorCompatibility;
 import dev.myriarch.platform.domain.IssueCode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,12 +44,14 @@ public final class HostPlanner {
      * @param snapshot the active revision
      * @param targets the version that a fleet is to have, from the memory of this replica
      * @param releases whether a version of a distribution is known
+     * @param releaseListProblems why the server may lack published releases of a distribution
      */
     public record Ports(
             Supplier<Optional<Snapshot>> snapshot,
             Function<Fleet, VersionTarget> targets,
             VersionState.Source versions,
             BiPredicate<String, SemanticVersion> releases,
+            Function<String, Optional<String>> releaseListProblems,
             Preparation.Source artifacts,
             HostGrants grants,
             Distributions distributions) {}
@@ -172,13 +175,21 @@ public final class HostPlanner {
         if (ports.releases().test(distribution, version)) {
             return;
         }
-        String message =
-                "the server knows no release %s of %s; see the Releases page"
-                        .formatted(version, distribution);
-        throw source == InstallPlan.Source.REQUEST
-                ? RefusedException.invalid(
-                        List.of(new InstallProblem(code, "collectorVersion", message)))
-                : RefusedException.of(ErrorCode.PRECONDITION_FAILED, code, message);
+        boolean isRequested = source == InstallPlan.Source.REQUEST;
+        List<InstallProblem> findings = new ArrayList<>();
+        findings.add(
+                new InstallProblem(
+                        code,
+                        isRequested ? "collectorVersion" : "",
+                        "the server knows no release %s of %s; see the Releases page"
+                                .formatted(version, distribution)));
+        ports.releaseListProblems()
+                .apply(distribution)
+                .map(cause -> new InstallProblem("release_list_unavailable", "", cause))
+                .ifPresent(findings::add);
+        throw RefusedException.of(
+                isRequested ? ErrorCode.VALIDATION_FAILED : ErrorCode.PRECONDITION_FAILED,
+                findings);
     }
 
     private void requireAddress() {

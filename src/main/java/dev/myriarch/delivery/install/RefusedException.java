@@ -25,6 +25,10 @@ public final class RefusedException extends RuntimeException {
                 kind, List.of(new InstallProblem(code, "", message)), Optional.empty());
     }
 
+    static RefusedException of(ErrorCode kind, List<InstallProblem> findings) {
+        return new RefusedException(kind, findings, Optional.empty());
+    }
+
     /** What was sent is wrong. */
     static RefusedException invalid(List<InstallProblem> findings) {
         return new RefusedException(ErrorCode.VALIDATION_FAILED, findings, Optional.empty());

@@ -4,6 +4,7 @@ import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.LegacyTexts;
 import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
@@ -14,6 +15,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Reads the items of a kind from a server: a list across pages, or one by its name. */
 record ResourceClient(RestClient server, ResourceTable kind) {
@@ -92,7 +95,20 @@ record ResourceClient(RestClient server, ResourceTable kind) {
                     "did not search the components of %s that Git does not configure"
                             .formatted(Plural.of(unsearched, "collector")));
         }
+        releaseSourceWarning(page).ifPresent(warnings::add);
         return warnings;
+    }
+
+    /** Only a page of releases has a source. */
+    private static Optional<String> releaseSourceWarning(Value page) {
+        if (page.at("source").at("enabled").equals(Value.of(false))) {
+            return Optional.of("the server does not check for releases: releases.enabled is false");
+        }
+        return Optional.of(ResponseFields.text(page, "source.problem"))
+                .filter(cause -> !cause.isEmpty())
+                .map(cause ->
+                        "the server's last release check failed, so releases can be missing: %s; \"myrctl release refresh\" retries it"
+                                .formatted(cause));
     }
 
     /** The value of {@code after} that continues a list behind this item. */
@@ -154,7 +170,8 @@ record ResourceClient(RestClient server, ResourceTable kind) {
 
     /** Revoked tokens keep their name, so a valid one is preferred. */
     private Value fromList(String name) {
-        return list(List.of(), Integer.MAX_VALUE).items().stream()
+        Found found = list(List.of(), Integer.MAX_VALUE);
+        return found.items().stream()
                 .filter(item ->
                         kind.nameOf(item).equals(name)
                                 || ResponseFields.text(item, "id").equals(name))
@@ -163,7 +180,14 @@ record ResourceClient(RestClient server, ResourceTable kind) {
                                 item -> !ResponseFields.text(item, "revokedAt").isEmpty()))
                 .orElseThrow(() ->
                         CommandException.negative(
-                                "there is no %s \"%s\"; \"myrctl get %s\" lists them"
-                                        .formatted(kind.singular(), name, kind.text())));
+                                "there is no %s \"%s\"; \"myrctl get %s\" lists them%s"
+                                        .formatted(
+                                                kind.singular(),
+                                                name,
+                                                kind.text(),
+                                                found.warnings().stream()
+                                                        .map(warning ->
+                                                                "; " + OutputText.plain(warning))
+                                                        .collect(Collectors.joining()))));
     }
 }

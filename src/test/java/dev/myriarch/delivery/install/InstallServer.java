@@ -3,7 +3,11 @@ package dev.myriarch.delivery.install;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.lib.http.rest.ApiResponse;
+import dev.myriarch.lib.http.rest.ProblemDocuments;
+import dev.myriarch.lib.http.rest.ProblemIssue;
 import dev.myriarch.testing.DistributionSite;
 import dev.myriarch.testing.ReleaseMirror;
 import dev.myriarch.testing.SigningAuthority;
@@ -226,6 +230,19 @@ final class InstallServer implements AutoCloseable {
                                                             + issue
                                                             + "\",\"message\":\"\"}")));
         };
+    }
+
+    /** The refusal of a server whose release check fails, written as the server writes it. */
+    static Answer withoutReleaseList(String cause) {
+        ApiResponse response =
+                ProblemDocuments.response(
+                        ErrorCode.PRECONDITION_FAILED,
+                        "no release",
+                        List.of(
+                                new ProblemIssue("unknown_version", "", "no release"),
+                                new ProblemIssue("release_list_unavailable", "", cause)),
+                        "1");
+        return exchange -> send(exchange, 412, ((ApiResponse.Bytes) response).body());
     }
 
     static Answer redirect(String target) {

@@ -314,6 +314,15 @@ class LinuxInstallerServerTest {
     }
 
     @Test
+    void unknownReleaseNamesTheFailedReleaseCheck() {
+        server.next(InstallServer.withoutReleaseList("\"mirror\" {has} an unknown CA\u009b"));
+
+        assertThat(installer.install("dash").errors())
+                .containsExactly(
+                        "ERROR [plan_rejected] unknown_version: the server does not know this release, because \"mirror\" {has} an unknown CA; see its Releases page");
+    }
+
+    @Test
     void filesThatAreNotWhatTheyShouldBeAreRefused() throws IOException {
         server.replace(InstallServer.collector(), bytes("another archive"));
         refused("a wrong hash", "checksum_mismatch", 31);

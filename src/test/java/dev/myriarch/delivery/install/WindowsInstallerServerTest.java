@@ -249,6 +249,15 @@ class WindowsInstallerServerTest {
     }
 
     @Test
+    void unknownReleaseNamesTheFailedReleaseCheck() {
+        server.next(InstallServer.withoutReleaseList("\"mirror\" has an unknown CA\u001b"));
+
+        assertThat(installer.install().errors())
+                .containsExactly(
+                        "ERROR [plan_rejected] unknown_version: the server does not know this release, because \"mirror\" has an unknown CA; see its Releases page");
+    }
+
+    @Test
     void filesThatAreNotWhatTheyShouldBeAreRefused() {
         server.replace(forWindows(InstallServer.collector()), bytes("another archive"));
         refused("checksum_mismatch", 31);

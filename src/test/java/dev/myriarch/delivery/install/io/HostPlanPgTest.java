@@ -90,6 +90,7 @@ final class HostPlanPgTest {
                         },
                         states,
                         (_, version) -> !version.toString().equals("0.148.5"),
+                        _ -> Optional.empty(),
                         HostPlanPgTest::ready,
                         new HostGrants(
                                 new DownloadTokens(new byte[32], Duration.ZERO),
