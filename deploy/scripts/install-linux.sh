@@ -49,6 +49,8 @@ bundle=$(dirname "$deploy")
 . "$scripts/linux/conflicts.sh"
 # shellcheck source=linux/secrets.sh
 . "$scripts/linux/secrets.sh"
+# shellcheck source=linux/uninstall.sh
+. "$scripts/linux/uninstall.sh"
 
 main() {
   read_options "$@"

@@ -1211,6 +1211,14 @@ function Install-Updater {
     }
 }
 
+# An exact copy, which App Control knows by the same hash. It stays with the settings until a purge.
+function Install-Uninstaller {
+    $source = Join-Path $Deploy 'scripts\install-windows.ps1'
+    $copy = Join-Path $DataHome 'install-windows.ps1'
+    if ((Test-Path -LiteralPath $copy) -and (Get-Hash $copy) -eq (Get-Hash $source)) { return }
+    Invoke-Change "write $copy" { [System.IO.File]::WriteAllBytes($copy, [System.IO.File]::ReadAllBytes($source)) }
+}
+
 # Writes a text unless it is there already; with a copy of the one before.
 function Set-Text([string]$File, [string]$Text) {
     $exists = Test-Path -LiteralPath $File
@@ -1516,6 +1524,7 @@ function Install-Everything {
             if (-not (Test-Path -LiteralPath $folder)) { New-PrivateFolder $folder }
         }
     }
+    Install-Uninstaller
     Install-Collector $chosen
     Install-Supervisor $chosen
     if ($updater) { Install-Updater }

@@ -100,7 +100,7 @@ put_connection_link() {
 }
 
 replace_connection_link() {
-  ln -sfn "$1" "$2.new" && mv -T "$2.new" "$2"
+  record_written "$2" && ln -sfn "$1" "$2.new" && mv -T "$2.new" "$2"
 }
 
 # The lines for the templates' values; $1 is supervisor or updater.

@@ -1,11 +1,8 @@
 # shellcheck shell=dash disable=SC2015,SC2034,SC2154 # fail never returns; variables are shared
-# The host: accounts, folders, settings, services, and their end. Sourced by install-linux.sh.
+# The host: accounts, folders, settings and services. Sourced by install-linux.sh.
 
 ACCOUNT=otelcol
 UNITS='otelcol-supervisor.service myriarch-updater.service'
-OWN_FILES='ca.pem collector-secrets connection distribution.pub enrollment-token fallback.yaml fallback-base.yaml health.yaml myriarch.env
-  collector-watch.sh supervisor-environment.sh supervisor-settings.sh supervisor.yaml trusted_root.json updater.pub updater.yaml
-  client.crt client.key use-shared-token has-host-credential endpoint-override'
 # SHA-256 of the nop configuration that older installers write to fallback.yaml.
 PLACEHOLDER_FALLBACK=b5e74f1aa35dd683fc6969439cfd8b7102be5a8937798d1e365664f9a0d74121
 
@@ -92,6 +89,7 @@ prepare_host() {
   group=$(number_in "$root/etc/group")
   own=$(number_in "$root/etc/passwd")
   put_folder "$settings" 755 0:0
+  write_uninstaller
   put_folder "$root/var/lib/otelcol" 700 "${own:-0}:${group:-0}"
   put_folder "$root/var/lib/myriarch-updater" 700 0:0
 }
@@ -133,6 +131,7 @@ write_file() {
   case $2 in
     */supervisor.yaml | */updater.yaml) cmp -s "$1" "$2" || [ ! -f "$2" ] || cp -p "$2" "$2.old" || return ;;
   esac
+  cmp -s "$1" "$2" || record_written "$2" || return
   mv "$2.new" "$2"
 }
 
@@ -330,42 +329,4 @@ await_health() {
     sleep 1
   done
   say "the supervisor is running"
-}
-
-remove_everything() {
-  local unit path name
-  for unit in myriarch-updater otelcol-supervisor; do
-    [ -e "$units/$unit.service" ] || continue
-    [ -n "$root" ] || change "stop the service $unit" systemctl disable -q --now "$unit"
-    change "remove $units/$unit.service" rm -f "$units/$unit.service"
-  done
-  put_drop_in "$ALLOW_DROP_IN" ''
-  put_drop_in "$PROXY_DROP_IN" ''
-  [ -n "$root" ] || [ "$changes" = 0 ] || [ "$dry_run" = 1 ] || systemctl daemon-reload
-  # One by one: a server on the same machine has its program, settings and keys in the same folders.
-  set -- "$collector_home" "$supervisor_home" "$updater_home.old" "$home/.unfinished" "$home"/.install.*
-  if [ -e "$units/myriarch-relay.service" ]; then
-    say "$updater_home stays, because the service myriarch-relay runs it"
-  else
-    set -- "$@" "$updater_home"
-  fi
-  if [ "$purge" = 1 ]; then
-    set -- "$@" "$root/var/lib/otelcol" "$root/var/lib/myriarch-updater"
-    for name in $OWN_FILES; do
-      set -- "$@" "$settings/$name" "$settings/$name.old" "$settings/$name.new"
-    done
-  fi
-  for path in "$@"; do
-    [ ! -e "$path" ] && [ ! -L "$path" ] || change "remove $path" rm -rf "$path"
-  done
-  [ "$purge$dry_run" != 10 ] || rmdir "$settings" 2>/dev/null || :
-  [ "$purge" = 0 ] || [ -n "$root" ] || remove_account
-  [ "$changes" != 0 ] || say "there is nothing to remove"
-  [ "$purge" = 1 ] || say "settings and data stay in $settings and $root/var/lib; --purge removes them too"
-}
-
-# One of the same name that was here before has another home.
-remove_account() {
-  [ "$(getent passwd "$ACCOUNT" | cut -d: -f6)" != /var/lib/otelcol ] ||
-    change "remove the account $ACCOUNT" userdel "$ACCOUNT"
 }

@@ -28,7 +28,7 @@ class LinuxServicesTest {
     private static final String STAND_INS =
             """
             set -eu
-            for part in common host; do . "deploy/scripts/linux/$part.sh"; done
+            for part in common host uninstall; do . "deploy/scripts/linux/$part.sh"; done
             systemctl() { case $1 in is-*) ;; *) echo "systemctl $*" ;; esac; }
             curl() { :; }
             home=$1 root= dry_run=0 no_start=0 with_updater=1
@@ -103,14 +103,16 @@ class LinuxServicesTest {
         Path key = Files.writeString(settings.resolve("tls.key"), "secret");
         for (String own :
                 List.of("supervisor.yaml", "supervisor.yaml.old", "enrollment-token", "ca.pem")) {
-            Files.writeString(settings.resolve(own), "");
+            Files.writeString(settings.resolve(own), "ca_file: /etc/myriarch/ca.pem");
         }
 
         install("--root", home.toString(), "--uninstall", "--purge");
         assertThat(settings.toFile().list()).containsExactly("tls.key");
 
         Files.delete(key);
-        Files.writeString(settings.resolve("fallback.yaml"), "");
+        Files.copy(
+                Path.of("src/test/resources/install/placeholder-fallback.yaml"),
+                settings.resolve("fallback.yaml"));
         install("--root", home.toString(), "--uninstall", "--purge");
         assertThat(settings).doesNotExist();
     }

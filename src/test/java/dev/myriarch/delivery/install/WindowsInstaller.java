@@ -84,6 +84,14 @@ final class WindowsInstaller {
                 Stream.concat(Stream.of("-Root", root.toString()), options.stream()).toList());
     }
 
+    /** Runs the copy that the installer has left on the host. */
+    Result uninstall(String... more) {
+        return script(
+                root.resolve("ProgramData/Myriarch/install-windows.ps1"),
+                Stream.concat(Stream.of("-Root", root.toString(), "-Uninstall"), Stream.of(more))
+                        .toList());
+    }
+
     /** As if somebody pasted it. */
     Result paste(String text) throws IOException {
         return script(Files.writeString(folder.resolve("pasted.ps1"), text), List.of());

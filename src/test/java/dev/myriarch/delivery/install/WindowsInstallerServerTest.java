@@ -95,10 +95,10 @@ class WindowsInstallerServerTest {
 
         assertThat(succeeded(installer.install())).contains("nothing to change");
 
-        succeeded(installer.run(List.of("-Uninstall")));
+        succeeded(installer.uninstall());
         assertThat(installer.root.resolve("Program Files")).isEmptyDirectory();
         assertThat(settings).isNotEmptyDirectory();
-        succeeded(installer.run(List.of("-Uninstall", "-Purge")));
+        succeeded(installer.uninstall("-Purge"));
         assertThat(installer.root.resolve("ProgramData")).isEmptyDirectory();
     }
 

@@ -116,17 +116,24 @@ final class AddHostTasks implements HostTasks {
                     "others can read the token or the credential");
             passed("nobody else can read the token");
 
-            machine.run("sh /check/bundle/deploy/scripts/install-linux.sh --uninstall");
+            for (String name : List.of("LICENSE", "THIRD_PARTY_NOTICES", "sbom.cdx.json")) {
+                machine.run(
+                        "cmp /check/bundle/%1$s /opt/myriarch/updater/current/%1$s"
+                                .formatted(name));
+            }
+            passed("the host has the updater's licence, notices and SBOM");
+
+            machine.run("sh /etc/myriarch/uninstall.sh");
             require(
                     machine.run(
                                     "ls /opt /etc/systemd/system; pgrep -l 'opamp|otelcol|myriarch' || true")
                             .lines()
                             .noneMatch(line -> line.matches(".*(myriarch|otelcol|opamp).*")),
                     "programs or services are left");
-            machine.run("sh /check/bundle/deploy/scripts/install-linux.sh --uninstall --purge");
+            machine.run("sh /etc/myriarch/uninstall.sh --purge");
             String after = machine.files();
             require(after.equals(before), "something is left:\n" + difference(before, after));
-            passed("taken off, the host is as it was");
+            passed("after its own uninstaller, the host is as it was");
         }
 
         private static String difference(String before, String after) {

@@ -52,6 +52,7 @@ final class InstallerTasks implements HostTasks {
             passed("exporters do not use the proxy unasked");
 
             runsAgain(lab, host);
+            purgesBesideAServer(host);
         }
     }
 
@@ -116,6 +117,20 @@ final class InstallerTasks implements HostTasks {
         assertThat(host.mainPid(UPDATER)).isEqualTo(before.getLast());
         lab.await("self-telemetry arrives", () -> isReporting(lab, host));
         passed("self-telemetry arrives with the client certificate, through the proxy");
+    }
+
+    private static void purgesBesideAServer(Machine host) throws IOException {
+        host.write(
+                "/etc/myriarch/myriarch.yaml",
+                "artifacts: {verify: {trustedRootFile: /etc/myriarch/trusted_root.json}}");
+        host.write("/etc/myriarch/distribution.pub", "a key of the server");
+
+        host.run("sh /etc/myriarch/uninstall.sh --purge");
+
+        assertThat(host.run("ls /etc/myriarch").lines())
+                .containsExactly("distribution.pub", "myriarch.yaml", "trusted_root.json");
+        passed(
+                "a purge keeps the files that a server uses, and those that the installer did not write");
     }
 
     private static boolean isReporting(HostLab lab, Machine host) {
