@@ -3,13 +3,19 @@ package dev.myriarch.myrctl;
 import dev.myriarch.lib.cli.BuildInfoOption;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.cli.ProcessArguments;
+import dev.myriarch.myrctl.cli.StandardOutput;
 import dev.myriarch.myrctl.distribution.PackageCommand;
 import dev.myriarch.myrctl.remote.RemoteException;
+import dev.myriarch.myrctl.remote.ServerProxy;
 import dev.myriarch.myrctl.repo.ImportInventoryCommand;
 import dev.myriarch.myrctl.report.Report;
 import dev.myriarch.myrctl.report.ReportFormat;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -42,14 +48,30 @@ public final class Myrctl {
     private Myrctl() {}
 
     public static void main(String[] args) {
-        CliContext cli = CliContext.ofProcess();
-        int exitCode = run(cli, args);
-        cli.out().flush();
-        cli.err().flush();
+        ServerProxy.allowPasswords();
+        StandardOutput output = new StandardOutput();
+        CliContext cli = CliContext.ofProcess(output);
+        int exitCode = decodeAndRun(cli, args);
         if (cli.out().checkError() && exitCode == 0) {
             exitCode = CommandException.TROUBLE;
         }
+        output.failure()
+                .ifPresent(reason ->
+                        cli.err().println("myrctl: standard output cannot be written: " + reason));
+        cli.err().flush();
         System.exit(exitCode);
+    }
+
+    private static int decodeAndRun(CliContext cli, String[] args) {
+        try {
+            int exitCode = run(cli, ProcessArguments.decode(args));
+            if (exitCode == CommandException.TROUBLE && ProcessArguments.lacksLocale(args)) {
+                cli.err().println("note: " + ProcessArguments.PATH_ADVICE);
+            }
+            return exitCode;
+        } catch (CommandException undecodable) {
+            return failed(cli, undecodable);
+        }
     }
 
     /** Runs one command and gives its exit code; never throws. */
@@ -78,6 +100,10 @@ public final class Myrctl {
         CommandLine.IExecutionStrategy run = commandLine.getExecutionStrategy();
         commandLine.setExecutionStrategy(parsed -> {
             ReleasedSyntax.warnOfUnusedOptions(cli, parsed);
+            if (standardInputs(parsed) > 1) {
+                throw new ParameterException(
+                        commandLine, "only one argument can be standard input");
+            }
             return run.execute(parsed);
         });
         CommandLine named = args.length == 0 ? null : commandLine.getSubcommands().get(args[0]);
@@ -88,6 +114,16 @@ public final class Myrctl {
                 named == null
                         ? args
                         : ReleasedSyntax.actionFirst(named, List.of(args)).toArray(String[]::new));
+    }
+
+    private static long standardInputs(CommandLine.ParseResult parsed) {
+        return parsed.matchedArgs().stream()
+                        .distinct()
+                        .flatMap(argument -> argument.typedValues().stream())
+                        .filter(value ->
+                                value instanceof Path path && InputFiles.isStandardInput(path))
+                        .count()
+                + (parsed.hasSubcommand() ? standardInputs(parsed.subcommand()) : 0);
     }
 
     /** The command line with all commands. */
@@ -157,6 +193,15 @@ public final class Myrctl {
         if (problem instanceof CommandException expected) {
             cli.err().println("myrctl: " + cli.readable(String.valueOf(expected.getMessage())));
             return expected.exitCode();
+        }
+        if (problem instanceof InvalidPathException invalid) {
+            cli.err()
+                    .println(
+                            "myrctl: cannot use the path "
+                                    + OutputText.plain(invalid.getInput())
+                                    + ": "
+                                    + invalid.getReason());
+            return CommandException.TROUBLE;
         }
         StackTraceElement[] trace = problem.getStackTrace();
         cli.err()

@@ -38,6 +38,21 @@ final class DiffRevisionsTest {
                 .contains("\"base\":\"" + first + "\",\"head\":\"" + second + "\"");
     }
 
+    @Test
+    void partialCloneGetsACommandThatFetchesTheFiles(@TempDir Path other) {
+        GitRepository.in(folder, DiffRevisionsTest.class)
+                .git("config", "uploadpack.allowFilter", "true");
+        GitRepository git = GitRepository.in(other, DiffRevisionsTest.class);
+        git.git("clone", "-q", "--filter=blob:none", "file://" + folder, "clone");
+        Path clone = other.resolve("clone");
+
+        CommandRun refused = CommandRun.in(clone, "diff", "--base", first);
+        assertThat(refused.err()).contains("partial clone", "\"git diff --stat " + first + "\"");
+
+        git.git("-C", "clone", "diff", "--stat", first);
+        assertThat(CommandRun.in(clone, "diff", "--base", first).out()).contains("linux-edge");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

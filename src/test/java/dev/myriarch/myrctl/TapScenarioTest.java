@@ -82,8 +82,8 @@ final class TapScenarioTest {
     void aSampleHasEveryRecordOrSaysWhatItLacks() throws Exception {
         try (RestClient client =
                 new RestClient(
-                        new Access(
-                                server.url(), new Secret(server.apiToken()), Optional.empty()))) {
+                        new Access(server.url(), new Secret(server.apiToken()), Optional.empty()),
+                        Optional.empty())) {
             anInterruptEndsTheTap(client);
             append("small.log", "first\n");
             awaitIdle();

@@ -18,7 +18,7 @@ public final class TunnelProxy implements AutoCloseable {
     public TunnelProxy(int target) {
         server =
                 new RawServer(socket -> {
-                    asked.add(RawServer.head(socket).lines().findFirst().orElseThrow());
+                    asked.add(RawServer.head(socket));
                     try (Socket behind = new Socket(InetAddress.getLoopbackAddress(), target)) {
                         socket.getOutputStream()
                                 .write(
@@ -46,6 +46,11 @@ public final class TunnelProxy implements AutoCloseable {
 
     /** First lines of the requests. */
     public List<String> asked() {
+        return asked.stream().map(head -> head.lines().findFirst().orElseThrow()).toList();
+    }
+
+    /** The requests with their headers. */
+    public List<String> heads() {
         return List.copyOf(asked);
     }
 

@@ -28,7 +28,7 @@ public record NoProxy(List<String> entries) {
     /**
      * @param host as in a URL, so an IPv6 address has brackets
      */
-    boolean matches(String host, int port) {
+    public boolean matches(String host, int port) {
         String name = TimedConnection.bare(host).toLowerCase(Locale.ROOT);
         String suffix = ":" + port;
         return entries.stream()

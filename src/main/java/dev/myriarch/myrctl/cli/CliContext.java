@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,18 +37,22 @@ public record CliContext(
     }
 
     public static CliContext ofProcess() {
+        return ofProcess(new StandardOutput());
+    }
+
+    public static CliContext ofProcess(StandardOutput output) {
         return new CliContext(
-                writer(FileDescriptor.out),
-                writer(FileDescriptor.err),
+                writer(output),
+                writer(new FileOutputStream(FileDescriptor.err)),
                 System.in,
                 Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent(),
-                Path.of("").toAbsolutePath(),
+                ProcessArguments.workingDirectory(),
                 System.getenv());
     }
 
     /** UTF-8 whatever the locale of the build host says: reports are read by machines. */
-    private static PrintWriter writer(FileDescriptor descriptor) {
-        return new PrintWriter(new FileOutputStream(descriptor), false, StandardCharsets.UTF_8);
+    private static PrintWriter writer(OutputStream stream) {
+        return new PrintWriter(stream, false, StandardCharsets.UTF_8);
     }
 
     /**

@@ -17,13 +17,35 @@ public final class ProxyVariables {
      * @throws CommandException when the proxy's address is malformed
      */
     public static Outbound outbound(CliContext cli, Optional<Path> caFile) {
-        return Outbound.ofHost(
-                caFile,
-                cli.variable("HTTPS_PROXY")
-                        .or(() -> cli.variable("https_proxy"))
-                        .map(ProxyVariables::parse),
-                NoProxy.parse(
-                        cli.variable("NO_PROXY").or(() -> cli.variable("no_proxy")).orElse("")));
+        return Outbound.ofHost(caFile, proxy(cli), noProxy(cli));
+    }
+
+    /**
+     * The proxy for a myriarch server. One without TLS gets none, which could read the token.
+     * Java's own proxy properties take precedence.
+     *
+     * @throws CommandException when the proxy's address is malformed
+     */
+    public static Optional<URI> forServer(CliContext cli, URI server) {
+        boolean applies =
+                "https".equals(server.getScheme())
+                        && System.getProperty("https.proxyHost") == null
+                        && !noProxy(cli)
+                                .matches(
+                                        server.getHost(),
+                                        server.getPort() < 0 ? 443 : server.getPort());
+        return applies ? proxy(cli) : Optional.empty();
+    }
+
+    private static Optional<URI> proxy(CliContext cli) {
+        return cli.variable("HTTPS_PROXY")
+                .or(() -> cli.variable("https_proxy"))
+                .map(ProxyVariables::parse);
+    }
+
+    private static NoProxy noProxy(CliContext cli) {
+        return NoProxy.parse(
+                cli.variable("NO_PROXY").or(() -> cli.variable("no_proxy")).orElse(""));
     }
 
     /** The value is not quoted in the error, because it can hold a password. */

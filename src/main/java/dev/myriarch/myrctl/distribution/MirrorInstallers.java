@@ -16,6 +16,7 @@ import dev.myriarch.lib.outbound.HttpCaller;
 import dev.myriarch.lib.sigstore.TrustedRoot;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.InputFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -151,7 +152,12 @@ final class MirrorInstallers {
                 throw CommandException.trouble(
                         "give either --installer or the options of a release");
             }
-            return built(files.stream().map(cli::resolve).toList());
+            return built(
+                    files.stream()
+                            .map(file ->
+                                    InputFiles.requireFile(
+                                            cli, file, "--installer", "its name has the version"))
+                            .toList());
         }
         Package build = MirrorInstallers.class.getPackage();
         String from =

@@ -7,6 +7,7 @@ import dev.myriarch.lib.outbound.HttpCaller;
 import dev.myriarch.lib.sigstore.TufRepository;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.myrctl.cli.ProxyVariables;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -61,14 +62,17 @@ final class MirrorSources {
     Sources open(CliContext cli, Path tufCopy) {
         try {
             HttpCaller http =
-                    ProxyVariables.outbound(cli, Optional.ofNullable(caFile).map(cli::resolve))
+                    ProxyVariables.outbound(
+                                    cli,
+                                    Optional.ofNullable(caFile)
+                                            .map(file -> InputFiles.onDisk(cli, file)))
                             .http();
             return new Sources(
                     site(http, "--source", source),
                     site(http, "--changelog-source", changelogs),
                     new TufRepository(
                             URI.create(baseUrl("--tuf-url", tufUrl)),
-                            Optional.ofNullable(tufRoot).map(cli::resolve),
+                            Optional.ofNullable(tufRoot).map(file -> InputFiles.onDisk(cli, file)),
                             http,
                             tufCopy),
                     http);

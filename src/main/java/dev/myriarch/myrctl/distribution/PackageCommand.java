@@ -12,6 +12,7 @@ import dev.myriarch.lib.files.FileDigest;
 import dev.myriarch.lib.files.ProgramArchive;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.PrettyJson;
 import dev.myriarch.myrctl.collector.ScratchDirectory;
@@ -91,10 +92,17 @@ public final class PackageCommand implements Callable<Integer> {
         SigningKeyOption.Signing signing = key.read(cli);
         CollectorBuild build =
                 CollectorBuild.of(
-                        binaries.stream().map(cli::resolve).toList(),
+                        binaries.stream()
+                                .map(file ->
+                                        InputFiles.requireFile(
+                                                cli,
+                                                file,
+                                                "BINARY",
+                                                "it is read repeatedly and may be run"))
+                                .toList(),
                         Optional.ofNullable(name),
                         Optional.ofNullable(version),
-                        Optional.ofNullable(components).map(cli::resolve));
+                        Optional.ofNullable(components).map(file -> InputFiles.onDisk(cli, file)));
         Path root = cli.resolve(directory);
         try (ScratchDirectory scratch = ScratchDirectory.create()) {
             OutputDirectory.update(root, () -> write(build, root, scratch, signing));

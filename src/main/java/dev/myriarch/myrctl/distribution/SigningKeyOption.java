@@ -7,6 +7,7 @@ import dev.myriarch.lib.http.tls.TlsFileException;
 import dev.myriarch.lib.sigstore.PrivateKeySigner;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.InputFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,7 +32,10 @@ final class SigningKeyOption {
             return new Signing(cli, Optional.empty());
         }
         try {
-            PemFile pem = PemFile.read(cli.resolve(file));
+            PemFile pem =
+                    InputFiles.isStandardInput(file)
+                            ? PemFile.read(InputFiles.named(file), cli.in())
+                            : PemFile.read(cli.resolve(file));
             if (new String(pem.bytes(), StandardCharsets.ISO_8859_1)
                     .matches("(?s).*ENCRYPTED (SIGSTORE|COSIGN).*")) {
                 throw CommandException.trouble(

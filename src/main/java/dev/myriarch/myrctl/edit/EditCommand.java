@@ -149,8 +149,7 @@ public final class EditCommand implements Callable<Integer> {
                                 port, new EditRoutes(session, taps, server).all(), cli.err());
                 session) {
             Optional.ofNullable(records)
-                    .ifPresent(
-                            file -> session.load(target -> target.texts().read(cli.resolve(file))));
+                    .ifPresent(file -> session.load(target -> target.texts().read(cli, file)));
             cli.err()
                     .println(
                             "editing the fleet %s with %s; Ctrl-C ends it. Open this URL in a browser on this machine:"

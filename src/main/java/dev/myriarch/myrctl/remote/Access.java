@@ -27,10 +27,10 @@ public record Access(URI server, Secret token, Optional<Path> caFile) {
 
     /** Whether the token travels so that others on the way can read it. */
     public boolean isOpen() {
-        String host = server.getHost();
-        return "http".equals(server.getScheme())
-                && !host.equals("localhost")
-                && !host.startsWith("127.")
-                && !host.equals("[::1]");
+        return "http".equals(server.getScheme()) && !isLoopback();
+    }
+
+    public boolean isLoopback() {
+        return server.getHost().matches("(?i)localhost|127(\\.\\d+){3}|\\[::1]");
     }
 }

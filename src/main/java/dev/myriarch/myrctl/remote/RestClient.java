@@ -56,15 +56,18 @@ public final class RestClient implements AutoCloseable {
     private static final int MAX_NAME_LENGTH = 60;
 
     private final Access access;
+    private final Optional<ServerProxy> proxy;
     private final HttpClient client;
     private final String program;
 
-    public RestClient(Access access) {
+    public RestClient(Access access, Optional<ServerProxy> proxy) {
         this.access = access;
+        this.proxy = proxy;
         HttpClient.Builder builder =
                 HttpClient.newBuilder()
                         .connectTimeout(CONNECT)
                         .followRedirects(HttpClient.Redirect.NEVER);
+        proxy.map(ServerProxy::selector).ifPresent(builder::proxy);
         try {
             // The JDK's client would quote an invalid header in its exception.
             SecretText.requireToken(access.token());
@@ -76,9 +79,10 @@ public final class RestClient implements AutoCloseable {
         program = MYRCTL;
     }
 
-    private RestClient(Access access, HttpClient client, String program) {
-        this.access = access;
-        this.client = client;
+    private RestClient(RestClient original, String program) {
+        this.access = original.access;
+        this.proxy = original.proxy;
+        this.client = original.client;
         this.program = program;
     }
 
@@ -91,8 +95,7 @@ public final class RestClient implements AutoCloseable {
     public RestClient onBehalfOf(String assistant) {
         String plain = assistant.replaceAll("[^A-Za-z0-9_ .-]", "?");
         return new RestClient(
-                access,
-                client,
+                this,
                 "%s (assistant %s)"
                         .formatted(
                                 MYRCTL,
@@ -138,7 +141,7 @@ public final class RestClient implements AutoCloseable {
         BodyPublisher sent =
                 body.map(value -> BodyPublishers.ofString(Json.write(value)))
                         .orElseGet(BodyPublishers::noBody);
-        HttpRequest request =
+        HttpRequest.Builder request =
                 HttpRequest.newBuilder(uri(operation, path, query))
                         .expectContinue(sent.contentLength() > ASK_BEFORE_BYTES)
                         .timeout(
@@ -148,10 +151,15 @@ public final class RestClient implements AutoCloseable {
                         .header("Accept", "application/json")
                         .header("Prefer", "deprecated-fields=omit")
                         .header("Content-Type", "application/json")
-                        .method(operation.method(), sent)
-                        .build();
-        HttpResponse<byte[]> response = send(request);
+                        .method(operation.method(), sent);
+        // The client sends this header with CONNECT only.
+        proxy.flatMap(ServerProxy::authorization)
+                .ifPresent(value -> request.header("Proxy-Authorization", value));
+        HttpResponse<byte[]> response = send(request.build());
         int status = response.statusCode();
+        if (status == 407 && proxy.isPresent()) {
+            throw unreachable("it requires a valid USER:PASSWORD@ in HTTPS_PROXY");
+        }
         Optional<Value> answer = json(response.body());
         if (status >= 200 && status < 300) {
             if (answer.isEmpty() && response.body().length > 0) {
@@ -193,24 +201,37 @@ public final class RestClient implements AutoCloseable {
             return client.send(
                     request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_BYTES));
         } catch (IOException e) {
-            throw new RemoteException(
-                    Kind.UNREACHABLE,
-                    "no response from %s: %s".formatted(access.server(), reason(e)));
+            throw unreachable(reason(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RemoteException(Kind.UNREACHABLE, "interrupted");
         }
     }
 
+    private RemoteException unreachable(String reason) {
+        return new RemoteException(
+                Kind.UNREACHABLE,
+                proxy.map(via ->
+                                "no response from %s through the proxy %s: %s. To connect directly, add %s to NO_PROXY"
+                                        .formatted(
+                                                access.server(),
+                                                via,
+                                                reason,
+                                                access.server().getHost()))
+                        .orElseGet(() ->
+                                "no response from %s: %s".formatted(access.server(), reason)));
+    }
+
     /** The JDK's client often gives nothing but the name of a class. */
-    private static String reason(IOException e) {
+    private String reason(IOException e) {
         return switch (e) {
             case HttpTimeoutException _ -> "timed out";
             case ConnectException _ ->
                     e.getCause() != null
                                     && e.getCause().getCause() instanceof UnresolvedAddressException
                             ? "unknown host name"
-                            : "nothing is listening there; is the server running?";
+                            : "nothing is listening there"
+                                    + (proxy.isEmpty() ? "; is the server running?" : "");
             case SSLException _ when isUnknownAuthority(e) ->
                     "its certificate is from an unknown CA; pass the CA file (PEM) with"
                             + " --ca-file at login, or in MYRCTL_CA_FILE";

@@ -7,12 +7,13 @@ import dev.myriarch.lib.yaml.YamlException;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
 import dev.myriarch.lib.yaml.YamlReader;
+import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FileErrors;
+import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.platform.domain.IssueCode;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,9 +31,10 @@ final class ComponentFile {
     /**
      * @throws CommandException when the file cannot be read, or names no component
      */
-    static ComponentSet read(Path file, String shown) {
+    static ComponentSet read(CliContext cli, Path file) {
+        String shown = InputFiles.named(file).toString();
         Map<String, List<String>> types = new HashMap<>();
-        if (document(file, shown) instanceof Value.Mapping(Map<String, Value> sections)) {
+        if (document(cli, file, shown) instanceof Value.Mapping(Map<String, Value> sections)) {
             sections.forEach((kind, value) -> {
                 Optional<ComponentKind> known = ComponentKind.of(kind);
                 if (known.isPresent() && value instanceof Value.Sequence(List<Value> elements)) {
@@ -66,9 +68,9 @@ final class ComponentFile {
                         .formatted(shown));
     }
 
-    private static Value document(Path file, String shown) {
+    private static Value document(CliContext cli, Path file, String shown) {
         YamlLimits limits = YamlLimits.defaults();
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = InputFiles.open(cli, file)) {
             List<YamlNode> documents =
                     YamlReader.read(in.readNBytes(limits.maximumBytes() + 1), limits);
             return documents.isEmpty() ? Value.ofNull() : documents.getFirst().toValue();

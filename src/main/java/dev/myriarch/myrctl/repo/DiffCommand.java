@@ -100,8 +100,7 @@ public final class DiffCommand implements Callable<Integer> {
     public Integer call() {
         String form = outputFormat.choice(List.of("text", "json", "markdown"));
         Optional<ComponentSet> known =
-                Optional.ofNullable(components)
-                        .map(file -> ComponentFile.read(cli.resolve(file), file.toString()));
+                Optional.ofNullable(components).map(file -> ComponentFile.read(cli, file));
         Optional<PipelineRuns> runs = pipelines.runs(cli);
         if (data != runs.isPresent()) {
             throw CommandException.trouble(

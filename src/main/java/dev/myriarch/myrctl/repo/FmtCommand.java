@@ -14,6 +14,7 @@ import dev.myriarch.lib.yaml.format.YamlFormatter;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FormatOption;
+import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.platform.domain.IssueCode;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +52,7 @@ public final class FmtCommand implements Callable<Integer> {
             paramLabel = "PATH",
             description =
                     "Directories with GitOps objects, or single files (default: gitops if it"
-                            + " exists, else the current directory).")
+                            + " exists, else the current directory). - formats standard input to standard output.")
     private List<Path> paths = new ArrayList<>();
 
     @Option(names = "--check", description = "Lists unformatted files without changing them.")
@@ -85,12 +86,19 @@ public final class FmtCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         boolean json = outputFormat.isJson("text");
+        if (!check
+                && !diff
+                && paths.stream().anyMatch(InputFiles::isStream)
+                && (json || paths.size() > 1)) {
+            throw CommandException.trouble(
+                    "standard input is formatted to standard output, so it takes no other path and no --output json; or add --check");
+        }
         List<Result> results = new ArrayList<>();
         for (Path path : paths.isEmpty() ? List.of(cli.repository()) : paths) {
             if (Files.isDirectory(cli.resolve(path))) {
                 addFolder(results, path);
             } else {
-                results.add(result(path, RepositoryFiles.single(cli, path)));
+                results.add(result(path, RepositoryFiles.argument(cli, path)));
             }
         }
         if (json) {
@@ -122,7 +130,7 @@ public final class FmtCommand implements Callable<Integer> {
     }
 
     private Result result(Path path, RepositoryFile file) {
-        String shown = cli.shown(path);
+        String shown = cli.shown(InputFiles.named(path));
         try {
             String after = YamlFormatter.format(file.content(), FmtCommand::order);
             String before = new String(file.content(), StandardCharsets.UTF_8);
@@ -141,6 +149,10 @@ public final class FmtCommand implements Callable<Integer> {
     }
 
     private Outcome outcome(Path path, String before, String after) {
+        if (!check && !diff && InputFiles.isStream(path)) {
+            cli.out().print(after);
+            return new Outcome.Formatted();
+        }
         Optional<Integer> line = YamlFormatter.firstDifference(before, after);
         if (line.isEmpty()) {
             return new Outcome.Formatted();

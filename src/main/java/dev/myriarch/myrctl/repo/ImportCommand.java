@@ -61,7 +61,8 @@ public final class ImportCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "CONFIG",
-            description = "Collector configuration files, or directories of them.")
+            description =
+                    "Collector configuration files, or directories of them; - for standard input.")
     private List<Path> paths = new ArrayList<>();
 
     @Option(

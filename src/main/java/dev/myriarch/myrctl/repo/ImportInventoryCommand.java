@@ -15,6 +15,7 @@ import dev.myriarch.myrctl.adopt.SourceNames;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FileErrors;
+import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.inventory.HostFields;
@@ -113,7 +114,7 @@ public final class ImportInventoryCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Path root = directory == null ? cli.repository() : directory;
-        String fileName = String.valueOf(file.getFileName());
+        String fileName = String.valueOf(InputFiles.named(file).getFileName());
         String objectName =
                 SourceNames.label(
                         name == null ? fileName.replaceFirst("(?<=.)\\.[A-Za-z]+$", "") : name);
@@ -144,7 +145,7 @@ public final class ImportInventoryCommand implements Callable<Integer> {
         try {
             HostFile list =
                     HostFile.read(
-                            String.valueOf(file.getFileName()),
+                            String.valueOf(InputFiles.named(file).getFileName()),
                             read(),
                             format(),
                             Optional.ofNullable(hostColumn));
@@ -166,7 +167,7 @@ public final class ImportInventoryCommand implements Callable<Integer> {
                     OutputText.plain(
                             "%s%s: %s"
                                     .formatted(
-                                            cli.shown(file),
+                                            cli.shown(InputFiles.named(file)),
                                             e.line() > 0 ? ":" + e.line() : "",
                                             e.getMessage())));
         }
@@ -187,13 +188,14 @@ public final class ImportInventoryCommand implements Callable<Integer> {
         if (Files.isDirectory(cli.resolve(file))) {
             throw CommandException.trouble(
                     "%s is a directory; import one file, or the output of \"ansible-inventory -i DIR --list\""
-                            .formatted(cli.shown(file)));
+                            .formatted(cli.shown(InputFiles.named(file))));
         }
-        try (InputStream in = Files.newInputStream(cli.resolve(file))) {
+        try (InputStream in = InputFiles.open(cli, file)) {
             return in.readNBytes(HostFile.MAX_BYTES + 1);
         } catch (IOException e) {
             throw CommandException.trouble(
-                    "%s cannot be read: %s".formatted(cli.shown(file), FileErrors.of(e)));
+                    "%s cannot be read: %s"
+                            .formatted(cli.shown(InputFiles.named(file)), FileErrors.of(e)));
         }
     }
 

@@ -11,6 +11,7 @@ import dev.myriarch.myrctl.adopt.Workloads;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FileErrors;
+import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.myrctl.helm.HelmChart;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,7 +78,10 @@ final class ImportSources {
         ImportSources sources = new ImportSources(cli, output, kept);
         for (Path path : paths) {
             Path absolute = cli.resolve(path).toAbsolutePath().normalize();
-            if (Files.isDirectory(absolute)) {
+            if (InputFiles.isStream(path)) {
+                Path name = cli.resolve(InputFiles.named(path));
+                sources.addInput(new Input(name, name, RepositoryFiles.argument(cli, path), true));
+            } else if (Files.isDirectory(absolute)) {
                 Path start = Optional.ofNullable(absolute.getFileName()).orElse(Path.of(""));
                 sources.readDirectory(absolute, start);
             } else {
@@ -155,11 +159,15 @@ final class ImportSources {
         } catch (IOException e) {
             throw unreadable(file, e);
         }
-        bytes += content.content().length;
+        addInput(new Input(file, key, content, isRequired));
+    }
+
+    private void addInput(Input input) {
+        bytes += input.content().content().length;
         if (bytes > (long) MAX_MEBIBYTES << 20) {
             throw tooMuch();
         }
-        inputs.add(new Input(file, key, content, isRequired));
+        inputs.add(input);
     }
 
     /** Other YAML files in the directory do not count. */

@@ -9,12 +9,12 @@ import dev.myriarch.lib.base.Pem;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FileErrors;
+import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.myrctl.cli.OutputText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
@@ -140,7 +140,7 @@ final class KubernetesOptions {
     private static String certificates(CliContext cli, Path file) {
         String shown = OutputText.plain(cli.shown(file));
         StringBuilder pem = new StringBuilder();
-        try (InputStream in = Files.newInputStream(cli.resolve(file))) {
+        try (InputStream in = InputFiles.open(cli, file)) {
             byte[] content = in.readNBytes(MAX_CA_BYTES + 1);
             if (content.length > MAX_CA_BYTES
                     || new String(content, StandardCharsets.ISO_8859_1).contains("PRIVATE KEY")) {

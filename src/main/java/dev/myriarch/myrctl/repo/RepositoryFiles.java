@@ -10,6 +10,7 @@ import dev.myriarch.lib.base.TextException;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FileErrors;
+import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.myrctl.cli.OutputText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,6 +52,21 @@ public final class RepositoryFiles {
                 yield content;
             }
         };
+    }
+
+    /** The file that an argument names, which can be standard input or a pipe. */
+    public static RepositoryFile argument(CliContext cli, Path path) {
+        if (!InputFiles.isStream(path)) {
+            return single(cli, path);
+        }
+        String name = InputFiles.named(path).toString();
+        try (InputStream in = InputFiles.open(cli, path)) {
+            return new RepositoryFile(
+                    name, in.readNBytes(RepositoryLimits.DEFAULT.fileBytes() + 1));
+        } catch (IOException e) {
+            throw CommandException.trouble(
+                    "%s cannot be read: %s".formatted(name, FileErrors.of(e)));
+        }
     }
 
     /**

@@ -40,7 +40,7 @@ final class RepositoryOptions {
     }
 
     Optional<ComponentSet> components(CliContext cli) {
-        return componentsFile().map(file -> ComponentFile.read(cli.resolve(file), file.toString()));
+        return componentsFile().map(file -> ComponentFile.read(cli, file));
     }
 
     Path folder(CliContext cli) {

@@ -6,6 +6,7 @@ import dev.myriarch.lib.base.TextException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.remote.Access;
 import dev.myriarch.myrctl.remote.ContextFile;
@@ -72,7 +73,11 @@ public final class LoginCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Optional<Path> authorities = Optional.ofNullable(caFile).map(cli::resolve);
+        Optional<Path> authorities =
+                Optional.ofNullable(caFile)
+                        .map(file ->
+                                InputFiles.requireFile(
+                                        cli, file, "--ca-file", "the context keeps its path"));
         URI address = ServerOptions.address(url);
         Secret token =
                 browser
@@ -99,7 +104,7 @@ public final class LoginCommand implements Callable<Integer> {
 
     private Secret token() {
         if (tokenFile != null) {
-            return ServerOptions.tokenOf(cli.resolve(tokenFile));
+            return ServerOptions.tokenOf(cli, tokenFile);
         }
         Secret token =
                 cli.variable(ServerOptions.TOKEN)

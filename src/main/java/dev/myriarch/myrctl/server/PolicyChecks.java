@@ -39,7 +39,7 @@ final class PolicyChecks {
         List<RepositoryFile> files =
                 isFolder
                         ? RepositoryFiles.read(cli, file).files()
-                        : List.of(RepositoryFiles.single(cli, file));
+                        : List.of(RepositoryFiles.argument(cli, file));
         ParsedRepository parsed = RepositoryParser.parse(files, () -> false);
         List<Issue> errors =
                 parsed.issues().stream()

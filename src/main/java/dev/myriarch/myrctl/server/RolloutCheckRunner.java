@@ -172,7 +172,7 @@ final class RolloutCheckRunner {
                                         "set %s, which the check sends as its secret"
                                                 .formatted(variable)));
             }
-            case SecretReference.File(String path) -> ServerOptions.tokenOf(file(cli, path));
+            case SecretReference.File(String path) -> ServerOptions.tokenOf(cli, file(cli, path));
         };
     }
 

@@ -5,13 +5,15 @@ import dev.myriarch.lib.base.SecretText;
 import dev.myriarch.lib.base.TextException;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.InputFiles;
+import dev.myriarch.myrctl.cli.ProxyVariables;
 import dev.myriarch.myrctl.remote.Access;
 import dev.myriarch.myrctl.remote.ContextFile;
 import dev.myriarch.myrctl.remote.RestClient;
+import dev.myriarch.myrctl.remote.ServerProxy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +49,11 @@ public final class ServerOptions {
                             "myrctl: sending the token to %s without encryption"
                                     .formatted(access.server()));
         }
-        return new RestClient(access);
+        return new RestClient(
+                access,
+                access.isLoopback()
+                        ? Optional.empty()
+                        : ProxyVariables.forServer(cli, access.server()).map(ServerProxy::new));
     }
 
     private Access access(CliContext cli) {
@@ -75,7 +81,7 @@ public final class ServerOptions {
 
     /** Authorities that this host trusts besides those of the system. */
     static Optional<Path> caFile(CliContext cli) {
-        return cli.variable(CA_FILE).map(Path::of).map(cli::resolve);
+        return cli.variable(CA_FILE).map(file -> InputFiles.onDisk(cli, Path.of(file)));
     }
 
     static URI address(String text) {
@@ -91,8 +97,7 @@ public final class ServerOptions {
     private static Optional<Secret> token(CliContext cli) {
         return cli.variable(TOKEN)
                 .map(text -> pasted(TOKEN, text))
-                .or(() ->
-                        cli.variable(TOKEN_FILE).map(file -> tokenOf(cli.resolve(Path.of(file)))));
+                .or(() -> cli.variable(TOKEN_FILE).map(file -> tokenOf(cli, Path.of(file))));
     }
 
     static Secret pasted(String variable, String value) {
@@ -103,11 +108,11 @@ public final class ServerOptions {
         }
     }
 
-    static Secret tokenOf(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
+    static Secret tokenOf(CliContext cli, Path file) {
+        try (InputStream in = InputFiles.open(cli, file)) {
             return SecretText.read(in);
         } catch (TextException e) {
-            throw CommandException.trouble("%s, %s".formatted(file, e.located()));
+            throw CommandException.trouble("%s, %s".formatted(InputFiles.named(file), e.located()));
         } catch (IOException e) {
             throw CommandException.trouble("the token cannot be read: " + e);
         }

@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.verify;
 import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.platform.audit.AuditEntry;
@@ -13,7 +14,6 @@ import dev.myriarch.platform.evidence.VerificationKey;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ public final class AuditVerifyCommand implements Callable<Integer> {
     private String action = "";
 
     @Parameters(index = "1", paramLabel = "FILE", description = "The export; - for standard input.")
-    private String file = "";
+    private Path file = Path.of("");
 
     @Option(
             names = "--after",
@@ -171,10 +171,7 @@ public final class AuditVerifyCommand implements Callable<Integer> {
     }
 
     private void read(ExportCheck chain, ExportSignatureCheck signature) {
-        try (InputStream in =
-                        file.equals("-")
-                                ? cli.in()
-                                : Files.newInputStream(cli.resolve(Path.of(file)));
+        try (InputStream in = InputFiles.open(cli, file);
                 BufferedReader lines = TextDecoder.reader(in)) {
             String line = lines.readLine();
             while (line != null) {

@@ -4,10 +4,10 @@ import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.lib.base.TextException;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.platform.evidence.EvidenceException;
 import dev.myriarch.platform.evidence.VerificationKey;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -21,8 +21,7 @@ final class KeyFile {
 
     static List<VerificationKey> read(CliContext cli, Path file) {
         try {
-            return VerificationKey.readAll(
-                    TextDecoder.decode(Files.readAllBytes(cli.resolve(file))));
+            return VerificationKey.readAll(TextDecoder.decode(InputFiles.readAll(cli, file)));
         } catch (EvidenceException e) {
             throw CommandException.trouble("%s: %s".formatted(file, e.getMessage()));
         } catch (TextException e) {

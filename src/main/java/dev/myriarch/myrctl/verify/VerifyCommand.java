@@ -6,6 +6,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.ResponseFields;
@@ -14,7 +15,6 @@ import dev.myriarch.platform.evidence.EvidenceException;
 import dev.myriarch.platform.evidence.VerificationKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +83,7 @@ public final class VerifyCommand implements Callable<Integer> {
 
     private String text(Path path) {
         try {
-            return TextDecoder.decode(Files.readAllBytes(cli.resolve(path)));
+            return TextDecoder.decode(InputFiles.readAll(cli, path));
         } catch (TextException e) {
             throw CommandException.negative("%s, %s".formatted(path, e.located()));
         } catch (IOException e) {

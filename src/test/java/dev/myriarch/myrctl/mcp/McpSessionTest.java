@@ -29,7 +29,7 @@ class McpSessionTest {
         Access nobody =
                 new Access(
                         URI.create("http://127.0.0.1:1"), new Secret("myra_no"), Optional.empty());
-        try (RestClient server = new RestClient(nobody)) {
+        try (RestClient server = new RestClient(nobody, Optional.empty())) {
             new McpSession(new Toolbox(server, false), "1.0")
                     .run(new ByteArrayInputStream(input), new PrintWriter(out));
         }

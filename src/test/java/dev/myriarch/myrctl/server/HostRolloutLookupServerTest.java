@@ -38,7 +38,10 @@ final class HostRolloutLookupServerTest {
         http.createContext("/", this::respond);
         http.start();
         URI address = URI.create("http://127.0.0.1:" + http.getAddress().getPort());
-        client = new RestClient(new Access(address, new Secret("myra_no"), Optional.empty()));
+        client =
+                new RestClient(
+                        new Access(address, new Secret("myra_no"), Optional.empty()),
+                        Optional.empty());
     }
 
     @AfterEach

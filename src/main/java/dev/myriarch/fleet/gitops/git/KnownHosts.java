@@ -20,6 +20,7 @@ import org.eclipse.jgit.transport.sshd.ServerKeyDatabase;
  * JGit knows only the address. Nobody can accept another key. Confined to one fetch.
  */
 final class KnownHosts implements ServerKeyDatabase {
+    private static final int DEFAULT_PORT = 22;
     private static final String REVOKED = "revoked";
 
     private final Path file;
@@ -57,13 +58,24 @@ final class KnownHosts implements ServerKeyDatabase {
             refusal =
                     Optional.of(
                             known.isEmpty()
-                                    ? "%s has no key for %s; the server presented %s. If that is correct, add it"
-                                            .formatted(file, host, shown)
+                                    ? "%s has no key for %s; the server presented %s. If that is correct, add it%s"
+                                            .formatted(
+                                                    file,
+                                                    entryName(),
+                                                    shown,
+                                                    port == DEFAULT_PORT
+                                                            ? ""
+                                                            : " under that name, with the port")
                                     : ("%s presented a host key (%s) that does not match %s: the key changed, or the connection is"
                                                     + " being intercepted")
                                             .formatted(host, shown, file));
         }
         return accepted;
+    }
+
+    /** As a line of the file names this server. */
+    private String entryName() {
+        return port == DEFAULT_PORT ? host : "[%s]:%d".formatted(host, port);
     }
 
     private static boolean contains(List<PublicKey> keys, PublicKey key) {

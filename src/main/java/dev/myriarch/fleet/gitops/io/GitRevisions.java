@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -20,6 +21,8 @@ import java.util.stream.Collectors;
  * of the repository runs. Immutable.
  */
 public final class GitRevisions {
+    private static final Pattern MISSING_BLOB =
+            Pattern.compile("(^|\\x00)\\d+ blob \\p{XDigit}+ +BAD\\t");
     private static final int MAX_REVISION = 250;
     private static final int MAX_LISTING_BYTES = 32 << 20;
     private static final int SHORT_ANSWER = 64 << 10;
@@ -99,6 +102,11 @@ public final class GitRevisions {
             arguments.addAll(List.of("--", prefix));
         }
         GitProcess.Result listing = git.run(MAX_LISTING_BYTES, arguments.toArray(String[]::new));
+        if (lacksObjects(listing)) {
+            throw new GitException(
+                    "this partial clone lacks files of revision %1$s, and myrctl downloads nothing; fetch them with \"git diff --stat %1$s\", or clone without --filter"
+                            .formatted(commit));
+        }
         if (listing.exitCode() != 0) {
             throw new GitException("git cannot list the files: " + said(listing));
         }
@@ -110,6 +118,12 @@ public final class GitRevisions {
         // Callers of this need no author.
         Commit unsigned = new Commit(commit, "", "", Instant.EPOCH);
         return new Fetch.Content(unsigned, contents(chosen), files.issues());
+    }
+
+    /** Git either fails, or prints BAD for the size of a file that it has not downloaded. */
+    private static boolean lacksObjects(GitProcess.Result listing) {
+        return listing.error().contains("lazy fetching disabled")
+                || MISSING_BLOB.matcher(listing.text()).find();
     }
 
     /** The way from the top of the working tree to the folder, with a slash at its end. */

@@ -59,17 +59,30 @@ public final class PemFile {
      */
     public static PemFile read(Path path) {
         try (InputStream in = Files.newInputStream(path)) {
+            return read(path, in);
+        } catch (NoSuchFileException missing) {
+            throw new TlsFileException(path, "does not exist", missing);
+        } catch (IOException failure) {
+            throw unreadable(path, failure);
+        }
+    }
+
+    /** The same from a stream, which errors name by {@code path}. */
+    public static PemFile read(Path path, InputStream in) {
+        try {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
                 throw new TlsFileException(path, "is larger than 1 MiB, so it is not a PEM file");
             }
             return of(path, bytes);
-        } catch (NoSuchFileException missing) {
-            throw new TlsFileException(path, "does not exist", missing);
         } catch (IOException failure) {
-            throw new TlsFileException(
-                    path, "cannot be read (" + failure.getClass().getSimpleName() + ")", failure);
+            throw unreadable(path, failure);
         }
+    }
+
+    private static TlsFileException unreadable(Path path, IOException failure) {
+        return new TlsFileException(
+                path, "cannot be read (" + failure.getClass().getSimpleName() + ")", failure);
     }
 
     /** The content of a file that was read. */

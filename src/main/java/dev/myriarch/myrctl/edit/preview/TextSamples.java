@@ -10,7 +10,9 @@ import dev.myriarch.lib.otlp.OtlpItem;
 import dev.myriarch.lib.otlp.OtlpRequests;
 import dev.myriarch.lib.otlp.OtlpSignal;
 import dev.myriarch.lib.otlp.SampleSummary;
+import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.FileErrors;
+import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.myrctl.pipeline.IsolationRules;
 import dev.myriarch.myrctl.pipeline.OtlpJson;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
@@ -20,7 +22,6 @@ import dev.myriarch.myrctl.syslog.SyslogReceiver;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -77,9 +78,9 @@ public record TextSamples(Value config, String pipeline) {
                 .toList();
     }
 
-    public PreviewSample read(Path file) {
-        String name = String.valueOf(file.getFileName());
-        try (InputStream in = Files.newInputStream(file)) {
+    public PreviewSample read(CliContext cli, Path file) {
+        String name = String.valueOf(InputFiles.named(file).getFileName());
+        try (InputStream in = InputFiles.open(cli, file)) {
             byte[] content = in.readNBytes(PreviewSample.MAX_BYTES + 1);
             requireSize(name, content.length);
             return withEncoding(

@@ -106,6 +106,16 @@ final class GitSshServerTest {
         }
     }
 
+    @Test
+    void keyWithoutThePortIsAskedForWithIt() throws Exception {
+        try (SshServer server = start("ed25519")) {
+            String name = "[localhost]:" + server.port();
+            Files.writeString(knownHosts, server.knownHost("localhost").replace(name, "localhost"));
+
+            assertFailed(fetch(server), "has no key for " + name + ";");
+        }
+    }
+
     /**
      * It was called again and again, because the clone of the fetch before was taken for damaged.
      */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.otlp.OtlpRecords;
+import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
 import dev.myriarch.myrctl.pipeline.PipelineException;
 import dev.myriarch.testing.Seeds;
@@ -64,7 +65,7 @@ final class TextSamplesTest {
                 """;
 
         Value unset = Json.read(config.formatted("utf-8"));
-        PreviewSample sample = new TextSamples(unset, "logs").read(file);
+        PreviewSample sample = new TextSamples(unset, "logs").read(CommandRun.context(false), file);
 
         assertThat(EncodingMismatch.of(sample, unset))
                 .map(PreviewFinding::text)
