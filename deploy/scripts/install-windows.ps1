@@ -67,6 +67,10 @@ $Releases = 'https://github.com/open-telemetry/opentelemetry-collector-releases/
 $Issuer = 'https://token.actions.githubusercontent.com'
 # SHA-256 of the nop configuration that older installers write to fallback.yaml.
 $PlaceholderFallback = 'b5e74f1aa35dd683fc6969439cfd8b7102be5a8937798d1e365664f9a0d74121'
+$SupervisorAccount = 'NT SERVICE\otelcol-supervisor'
+# By its SID, because the group's name depends on the language.
+$PerformanceMonitorUsers = 'S-1-5-32-558'
+$EventSourceKey = 'HKLM:\SYSTEM\CurrentControlSet\Services\EventLog\Application\otelcol-supervisor'
 $MostPlanBytes = 8192
 $MostDownloadBytes = 1073741824
 $VersionPattern = '[0-9]{1,9}\.[0-9]{1,9}\.[0-9]{1,9}(-[0-9A-Za-z.-]{1,64})?'
@@ -451,6 +455,11 @@ function Get-InstanceUid {
     return [regex]::Match([System.IO.File]::ReadAllText($file), 'instance_id: *"?([0-9a-f-]{36})').Groups[1].Value
 }
 
+# The name that the collector reports. COMPUTERNAME is in upper case, and cut to 15 characters.
+function Get-AgentHostName {
+    return [System.Net.Dns]::GetHostName()
+}
+
 # Calls a route below the OpAMP path. The answer also has the first 4096 bytes of its body, as Lines.
 function Send-HostRequest([string]$Url, [string]$Bearer, [string]$Body, [string]$Renewed) {
     $file = Join-Path $Work 'answer'
@@ -467,7 +476,7 @@ function Send-HostRequest([string]$Url, [string]$Bearer, [string]$Body, [string]
 # What the server says of a credential and an agent. Its key credential is own, shared, refused, silent (no
 # answer) or unknown (an answer that is not from this route).
 function Get-HostStatus([string]$Endpoint, [string]$Bearer, [string]$Agent) {
-    $query = $(if ($Agent -ne '') { "?instanceUid=$Agent&hostName=$([Uri]::EscapeDataString([System.Net.Dns]::GetHostName()))" })
+    $query = $(if ($Agent -ne '') { "?instanceUid=$Agent&hostName=$([Uri]::EscapeDataString((Get-AgentHostName)))" })
     $answer = Send-HostRequest "$Endpoint/status$query" $Bearer ''
     $status = @{ credential = 'unknown' }
     if ($answer.Status -eq 200 -and $answer.Lines[0] -ceq 'format=1') {
@@ -517,7 +526,7 @@ function Select-Credential([string]$Endpoint, [string]$Token) {
     if ($standing -eq 'shared') {
         $renewed = ''
         if ($mode -eq 'new') { $renewed = $installed }
-        $query = "hostName=$([Uri]::EscapeDataString("$env:COMPUTERNAME"))&instanceUid=$(Get-InstanceUid)"
+        $query = "hostName=$([Uri]::EscapeDataString((Get-AgentHostName)))&instanceUid=$(Get-InstanceUid)"
         $answer = Send-HostRequest "$Endpoint/credential?$query" $Token '{}' $renewed
         if ($answer.Status -eq 201 -and (Test-Text $answer.Lines[0] 'myre_[A-Za-z0-9_-]{32,400}')) {
             Write-Host 'exchanged the enrollment token for a credential of this host'
@@ -795,7 +804,7 @@ function Save-Stream([System.IO.Stream]$From, [string]$File, [long]$Limit) {
 
 function Get-PlanRequest {
     $attributes = [ordered]@{
-        'host.name' = "$env:COMPUTERNAME"
+        'host.name' = Get-AgentHostName
         'site.type' = $SiteType
         'site.id' = $SiteId
         'site.name' = $SiteName
@@ -1366,6 +1375,60 @@ function Register-OwnService([string]$Name, [string]$Shown, [string]$Command) {
     }
 }
 
+# Both services report a failed start as a stop with an error code, which only this flag makes a failure.
+function Enable-RestartAfterError([string]$Name) {
+    $service = Get-ItemProperty -Path "HKLM:\SYSTEM\CurrentControlSet\Services\$Name" -ErrorAction SilentlyContinue
+    $flag = 'FailureActionsOnNonCrashFailures'
+    if ($null -ne $service -and $null -ne $service.PSObject.Properties[$flag] -and $service.$flag -eq 1) { return }
+    Invoke-Change "let Windows restart the service $Name after a failed start" {
+        Invoke-Program 'service_failed' 'sc.exe' @('failureflag', $Name, '1')
+    }
+}
+
+# Without a source, the event log says of each entry that its description is missing.
+function Register-EventSource {
+    if (Test-Path -LiteralPath $EventSourceKey) { return }
+    Invoke-Change 'register the event source otelcol-supervisor' {
+        New-Item -Path $EventSourceKey
+        New-ItemProperty -Path $EventSourceKey -Name 'EventMessageFile' -PropertyType ExpandString -Value '%SystemRoot%\System32\EventCreate.exe'
+        New-ItemProperty -Path $EventSourceKey -Name 'TypesSupported' -PropertyType DWord -Value 7
+    }
+}
+
+# False also when the members cannot be listed, as for a group with a deleted account.
+function Test-CounterAccess {
+    try {
+        return $null -ne (Get-LocalGroupMember -SID $PerformanceMonitorUsers -Member $SupervisorAccount)
+    } catch {
+        return $false
+    }
+}
+
+# Host metrics read disk and load from performance counters. A collector without them still runs, so this only warns.
+function Grant-CounterAccess {
+    if (Test-CounterAccess) { return }
+    try {
+        # There, the group is that of the whole domain.
+        if ((Get-CimInstance -ClassName Win32_OperatingSystem).ProductType -eq 2) { throw 'this host is a domain controller' }
+        if (-not $DryRun) { Add-LocalGroupMember -SID $PerformanceMonitorUsers -Member $SupervisorAccount }
+        Invoke-Change "add $SupervisorAccount to the group Performance Monitor Users" { return }
+    } catch {
+        if ($_.FullyQualifiedErrorId -like 'MemberExists*') { return }
+        Write-Output "WARNING: host metrics can lack disk and load, because $SupervisorAccount was not added to the group Performance Monitor Users: $($_.Exception.Message)"
+    }
+}
+
+function Unregister-Supervisor {
+    if (Test-CounterAccess) {
+        Invoke-Change "remove $SupervisorAccount from the group Performance Monitor Users" {
+            Remove-LocalGroupMember -SID $PerformanceMonitorUsers -Member $SupervisorAccount
+        }
+    }
+    if (Test-Path -LiteralPath $EventSourceKey) {
+        Invoke-Change 'remove the event source otelcol-supervisor' { Remove-Item -LiteralPath $EventSourceKey -Recurse }
+    }
+}
+
 # The account exists once the service does. The token is in the environment of the service, whose
 # registry key every user may read unless it is closed first.
 # The service's variables with the feature gate of -SourceBytes, as templates\supervisor-environment.sh sets
@@ -1447,6 +1510,8 @@ function Start-OwnService([string]$Name, [bool]$Changed) {
 }
 
 function Uninstall-Everything {
+    # First, because the account exists only while its service does.
+    if ($Root -eq '' -and $null -ne (Get-Service -Name 'otelcol-supervisor' -ErrorAction SilentlyContinue)) { Unregister-Supervisor }
     foreach ($name in @('myriarch-updater', 'otelcol-supervisor')) {
         if ($Root -ne '' -or $null -eq (Get-Service -Name $name -ErrorAction SilentlyContinue)) { continue }
         Invoke-Change "remove the service $name" {
@@ -1542,11 +1607,17 @@ function Install-Everything {
 function Enable-Services([string]$Token, [bool]$Updater) {
     $before = $Changes
     Register-Supervisor $Token
-    Start-OwnService 'otelcol-supervisor' ($Changes -gt $before -or $Outdated -contains 'otelcol-supervisor')
+    # A process gets its groups when it starts.
+    Grant-CounterAccess
+    $needsRestart = $Changes -gt $before -or $Outdated -contains 'otelcol-supervisor'
+    Enable-RestartAfterError 'otelcol-supervisor'
+    Register-EventSource
+    Start-OwnService 'otelcol-supervisor' $needsRestart
     if (-not $Updater) { return }
     $program = Join-Path $UpdaterHome 'myriarch-updater.exe'
     $config = Join-Path $Settings 'updater.yaml'
     Register-OwnService 'myriarch-updater' 'Updates the OpenTelemetry Collector' "`"$program`" run --config `"$config`""
+    Enable-RestartAfterError 'myriarch-updater'
     Start-OwnService 'myriarch-updater' ($Outdated -contains 'myriarch-updater')
 }
 

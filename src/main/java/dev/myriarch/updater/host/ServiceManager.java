@@ -21,11 +21,17 @@ public final class ServiceManager implements HostService, ServiceHealth.Running 
 
     private final String name;
     private final Duration limit;
+    private final String program;
 
     /**
      * @param limit for a stop or a start
      */
     public ServiceManager(String name, Duration limit) {
+        this(name, limit, "sc.exe");
+    }
+
+    ServiceManager(String name, Duration limit, String program) {
+        this.program = program;
         this.name = name;
         this.limit = limit;
     }
@@ -49,7 +55,8 @@ public final class ServiceManager implements HostService, ServiceHealth.Running 
     public void start() throws IOException {
         if (state() != RUNNING) {
             HostCommand.Result result = call("start");
-            if (result.exitCode() != 0) {
+            // After a failed start, the service's recovery action may be starting it already.
+            if (result.exitCode() != 0 && state() == STOPPED) {
                 throw new IOException(
                         "the service %s cannot be started: sc exited with %d"
                                 .formatted(name, result.exitCode()));
@@ -107,6 +114,6 @@ public final class ServiceManager implements HostService, ServiceHealth.Running 
     }
 
     private HostCommand.Result call(String verb) throws IOException {
-        return new HostCommand(List.of("sc.exe", verb, name), System.getenv(), CALL).run();
+        return new HostCommand(List.of(program, verb, name), System.getenv(), CALL).run();
     }
 }

@@ -6,7 +6,7 @@ keywords: [hostmetrics, system, node exporter]
 signals: [metrics]
 tested: end-to-end
 needs:
-  - No extra permissions. In a container, mount the host's root directory and name it in rootPath.
+  - No extra permissions on Linux; on Windows the group Performance Monitor Users, which the installer adds. In a container, mount the host's root directory and name it in rootPath.
 parameters:
   - {name: interval, type: duration, description: Time between two collections., default: 30s}
   - {name: rootPath, type: string, description: "In a container, where the host's root directory is mounted.", default: "", pattern: '(/.*)?'}
