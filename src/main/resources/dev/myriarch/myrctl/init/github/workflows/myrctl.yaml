@@ -29,13 +29,13 @@ jobs:
       contents: read
       pull-requests: write # for the comment
     steps:
-      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
           fetch-depth: 0
       - name: Restore myrctl and the collectors
         id: cache
-        uses: actions/cache/restore@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
+        uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: ${{ runner.temp }}/myrctl-cache
           key: myrctl-${{ runner.arch }}-${{ env.MYRCTL_COMMIT }}
@@ -57,10 +57,10 @@ jobs:
           printf '%s\n' "MYRCTL_CACHE_DIR=$MYRCTL_CACHE_DIR" "ARCHIVE=$archive" >>"$GITHUB_ENV"
           [ -f "$archive" ] || echo BUILD_MYRCTL=yes >>"$GITHUB_ENV"
       - if: env.BUILD_MYRCTL == 'yes'
-        uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
+        uses: actions/setup-java@de7274f081f381c8f8158605e0321c36c376e2e6 # v6.0.1
         with: {distribution: temurin, java-version: "25", overwrite-settings: false}
       - if: env.BUILD_MYRCTL == 'yes'
-        uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
+        uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with: {node-version: "24"}
       - name: Build myrctl
         if: env.BUILD_MYRCTL == 'yes'
@@ -152,7 +152,7 @@ jobs:
           files=$(cd "$MYRCTL_CACHE_DIR" && find . -type f | sort | sha256sum | cut -c-16)
           echo "CACHE_KEY=myrctl-$RUNNER_ARCH-$MYRCTL_COMMIT-$files" >>"$GITHUB_ENV"
       - if: always() && env.ARCHIVE != '' && env.CACHE_KEY != steps.cache.outputs.cache-matched-key
-        uses: actions/cache/save@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
+        uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: ${{ runner.temp }}/myrctl-cache
           key: ${{ env.CACHE_KEY }}
