@@ -2,6 +2,7 @@
 # Both come from archives; PackageTasks installs the package and pastes the line of "Add a host".
 
 manual_setup=../reference/manual-setup.md
+mirrored_version='s/--collector-version [0-9.]*/--collector-version 0.164.0/'
 
 # The sandbox's Git server has port 443.
 other_port='s/myriarch.example.com/&:8443/'
@@ -64,7 +65,7 @@ install_server() {
   boot server "$packages/myriarch_$(build_version)_linux_$machine.tar.gz" tls.crt tls.key ca.crt dsn git-token gateway-token
   follow "$manual_setup" 1 on_server
   # Git is the sandbox's, so this block runs outside of the machine.
-  follow own-server.md 2 env "PATH=$work/server/opt/myriarch/bin:$PATH" "GIT_SSL_CAINFO=$work/ca.crt" \
+  edit=$mirrored_version follow own-server.md 2 env "PATH=$work/server/opt/myriarch/bin:$PATH" "GIT_SSL_CAINFO=$work/ca.crt" \
     GIT_{AUTHOR,COMMITTER}_NAME=check GIT_{AUTHOR,COMMITTER}_EMAIL=check@example.com
   edit=$other_port follow own-server.md 4 on_server
   edit='/^apt /d' follow own-server.md 1 on_server >first-start.log
@@ -83,7 +84,7 @@ install_host() {
   boot web-1 "$packages/myriarch-updater_$(build_version)_linux_$machine.tar.gz" ca.crt server/root/enrollment-token
   cat ca.crt >>web-1/etc/ssl/certs/ca-certificates.crt
   make_mirror web-1/root/mirror
-  edit="s|--allow all|& $mirror|" follow "$manual_setup" 4 on web-1
+  edit="$mirrored_version; s|--allow all|& $mirror|" follow "$manual_setup" 4 on web-1
   await "the backend has the host's metrics" grep 'host.name=web-1' backend.log
   await "the host has its configuration" prints 1 api '/agents?configSync=in_sync' .total
   pause=10 await "the server shows the host's data flow" mentions otlp_grpc on_server myrctl top fleet linux-hosts

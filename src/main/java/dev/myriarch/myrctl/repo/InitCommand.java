@@ -103,7 +103,7 @@ public final class InitCommand implements Callable<Integer> {
             paramLabel = "VERSION",
             description =
                     "The collector that the server installs on the fleet's hosts, such as "
-                            + DefaultCollector.VERSION
+                            + DefaultCollector.RECOMMENDED
                             + ". \"Add a host\" needs it (default: the server manages no version).")
     private @Nullable String collectorVersion;
 
@@ -294,6 +294,7 @@ public final class InitCommand implements Callable<Integer> {
                     .concat(version().map(InitCommand::versionFields).orElse(""))
                     .getBytes(StandardCharsets.UTF_8);
         }
+        // Without a version in Git, hosts can have the installers' default, so the sample has it.
         return resource(file, version().orElse(DefaultCollector.VERSION));
     }
 
@@ -304,7 +305,7 @@ public final class InitCommand implements Callable<Integer> {
                                 .orElseThrow(() ->
                                         CommandException.trouble(
                                                 "--collector-version must be a version such as "
-                                                        + DefaultCollector.VERSION))
+                                                        + DefaultCollector.RECOMMENDED))
                                 .toString());
     }
 
@@ -319,7 +320,7 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     static byte[] resource(String file) {
-        return resource(file, DefaultCollector.VERSION);
+        return resource(file, DefaultCollector.RECOMMENDED);
     }
 
     /** Reads a template. Resource names omit leading dots, which would hide them in the sources. */

@@ -10,6 +10,9 @@ preflight: {fleet: fail}
 attributes:
   site.type: kubernetes
   k8s.cluster.name: CLUSTER_NAME
+# The release of the sample agents. Use the same version for both images.
+collector: {tag: COLLECTOR_VERSION}
+supervisor: {tag: COLLECTOR_VERSION}
 hostFolders: []
 workloads:
   node:

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.install.hosts;
 
+import dev.myriarch.lib.base.names.DefaultCollector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,10 @@ record ManualSection(String title, String text) {
         if (level == 0) {
             throw new AssertionError(file + " has no section «" + heading + "»");
         }
-        return new ManualSection(file + ", " + heading, text.toString());
+        // The lab's mirror has the release that scripts/tools/peers builds.
+        return new ManualSection(
+                file + ", " + heading,
+                text.toString().replace(DefaultCollector.RECOMMENDED, HostLab.VERSION));
     }
 
     /** With a placeholder or an example's value replaced. */
