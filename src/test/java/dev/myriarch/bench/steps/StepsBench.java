@@ -2,6 +2,8 @@ package dev.myriarch.bench.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.locks.LockSupport;
+import java.nio.file.StandardOpenOption;
 import dev.myriarch.lib.files.FileTrees;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.ProcessUnderTest;
@@ -93,6 +95,14 @@ public final class StepsBench {
                     summary(baseline),
                     median(generated, Run::total) / median(baseline, Run::total));
         }
+        if (chosen.linesPerSecond().isPresent() && !baseline.isEmpty()) {
+            ToDoubleFunction<Run> running = run -> run.total() - run.start();
+            double seconds = (double) lines / chosen.linesPerSecond().getAsInt();
+            System.out.printf(
+                    Locale.ROOT,
+                    "; after the start, adds %.2f%% of a core",
+                    100 * (median(generated, running) - median(baseline, running)) / seconds);
+        }
         System.out.println();
     }
 
@@ -113,14 +123,33 @@ public final class StepsBench {
                     cpuOnce(
                             collector,
                             () -> collector.errors().toString().contains("Everything is ready"));
-            Files.createLink(
-                    directory.resolve(StepsCase.LOG_FILE), folder.resolve(StepsCase.LOG_FILE));
+            Path log = directory.resolve(StepsCase.LOG_FILE);
+            if (chosen.linesPerSecond().isPresent()) {
+                writeAtRate(log, chosen.linesPerSecond().getAsInt());
+            } else {
+                Files.createLink(log, folder.resolve(StepsCase.LOG_FILE));
+            }
             double total = cpuOnce(collector, backend::hasAll);
             collector.terminate(LIMIT);
             backend.check();
             return new Run(start, total);
         } finally {
             FileTrees.delete(directory);
+        }
+    }
+
+    /** In ten parts a second. */
+    private void writeAtRate(Path log, int perSecond) throws IOException {
+        List<String> all = Files.readAllLines(folder.resolve(StepsCase.LOG_FILE));
+        long start = System.nanoTime();
+        for (int from = 0; from < lines; from += perSecond / 10) {
+            LockSupport.parkNanos(
+                    start + Duration.ofSeconds(from).toNanos() / perSecond - System.nanoTime());
+            Files.write(
+                    log,
+                    all.subList(from, Math.min(lines, from + perSecond / 10)),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
         }
     }
 

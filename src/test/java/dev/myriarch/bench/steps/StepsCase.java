@@ -2,6 +2,10 @@ package dev.myriarch.bench.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.OptionalInt;
+import dev.myriarch.testing.SupervisorFile;
+import dev.myriarch.lib.base.names.ContentCheck;
+import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.RetryCopy;
@@ -49,6 +53,13 @@ record StepsCase(Value definition) {
         return ParameterValues.text(definition.at("group"));
     }
 
+    /** The rate at which the lines are written; empty if the file is complete from the start. */
+    OptionalInt linesPerSecond() {
+        return definition.at("perSecond") instanceof Value.Int(var rate)
+                ? OptionalInt.of(rate.intValue())
+                : OptionalInt.empty();
+    }
+
     boolean parses() {
         return definition.at("parses").equals(Value.of(true));
     }
@@ -79,6 +90,19 @@ record StepsCase(Value definition) {
         if (definition.at("copies").equals(Value.of(true))) {
             String plain = config(rendered, List.of(), steps);
             return new Configurations(withRetryCopy(plain), plain);
+        }
+        if (definition.at("contents") instanceof Value.Int(var oneIn)) {
+            Path fleet = repository.resolve("gitops/fleets/linux-hosts.yaml");
+            Files.writeString(
+                    fleet,
+                    SupervisorFile.replace(
+                            Files.readString(fleet), "oneIn: 10}", "oneIn: " + oneIn + "}"));
+            String plain =
+                    withRetryCopy(config(rendered, List.of(), steps))
+                            .replace(
+                                    "{level: none}",
+                                    "{readers: [{pull: {exporter: {prometheus: {host: 127.0.0.1, port: 0}}}}]}");
+            return new Configurations(withContents(plain, render(repository)), plain);
         }
         Value baseline = definition.at("baseline");
         return new Configurations(
@@ -124,6 +148,34 @@ record StepsCase(Value definition) {
                         .formatted(
                                 RetryCopy.PIPELINE,
                                 Json.write(RetryCopy.pipeline(List.of("file_log"))));
+    }
+
+    /** Copies the branch from the rendering. */
+    private static String withContents(String plain, Value rendered) {
+        String config =
+                SupervisorFile.replace(
+                        plain,
+                        "exporters: [otlp_http]",
+                        "exporters: [otlp_http, %s]".formatted(ContentBranch.INPUT));
+        return Json.write(
+                merged(
+                        YamlReader.read(config, YamlLimits.defaults()).getFirst().toValue(),
+                        rendered));
+    }
+
+    /** Adds the components and pipelines of the branch. */
+    private static Value merged(Value base, Value rendered) {
+        Map<String, Value> entries = new LinkedHashMap<>(base.entriesOrEmpty());
+        rendered.entriesOrEmpty()
+                .forEach((key, value) -> {
+                    if (ContentCheck.isBranchId(key)) {
+                        entries.put(key, value);
+                    } else if (ContentBranch.SECTIONS.contains(key)
+                            || List.of("service", "pipelines").contains(key)) {
+                        entries.put(key, merged(base.at(key), value));
+                    }
+                });
+        return new Value.Mapping(entries);
     }
 
     private static List<String> processorIds(Value config) {

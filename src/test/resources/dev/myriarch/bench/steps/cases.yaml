@@ -5,6 +5,11 @@
 #   parses     whether the records arrive with fields and a severity
 #   drops      whether health checks are dropped
 #   copies     compares the steps with and without the pipeline logs/copy-for-retry, which the other cases omit
+#   contents   compares the steps with and without selfTelemetry.contents, with this value of oneIn
+#   perSecond  writes the lines at this rate
+- {name: contents-text, group: contents, contents: 10, perSecond: 1000}
+- {name: contents-map, group: contents, contents: 10, perSecond: 1000, add: [[parse-json]], parses: true}
+- {name: contents-map-100, group: contents, contents: 100, perSecond: 1000, add: [[parse-json]], parses: true}
 - {name: copy, group: copies, copies: true}
 - {name: copy-parse-mask, group: copies, copies: true, add: [[parse-json], [mask]], removes: [SECRET], parses: true}
 - {name: none, group: goals}
