@@ -1,5 +1,8 @@
 package dev.myriarch.myrctl.collector;
 
+import java.util.stream.Stream;
+import dev.myriarch.lib.base.names.ContentCheck;
+import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.render.RenderRequest;
@@ -74,7 +77,31 @@ public final class CollectorValidation {
     private record Rendering(
             CollectorProgram collector, Value config, List<String> components, Subject subject) {
         List<RenderingValidator.Verdict> validate() {
-            return RenderingValidator.validate(collector, config, subject.system());
+            List<RenderingValidator.Verdict> verdicts =
+                    RenderingValidator.validate(collector, config, subject.system());
+            return verdicts.stream()
+                    .filter(each ->
+                            ContentBranch.isIn(config)
+                                    && each.path().toString().contains(ContentCheck.NAME))
+                    .findFirst()
+                    .map(this::validateWithoutContents)
+                    .orElse(verdicts);
+        }
+
+        /** The server gives a collector that lacks their components no content counters. */
+        private List<RenderingValidator.Verdict> validateWithoutContents(
+                RenderingValidator.Verdict cause) {
+            var remark =
+                    new RenderingValidator.Verdict(
+                            false,
+                            cause.path(),
+                            "it cannot count the contents of logs (%s)".formatted(cause.message()));
+            return Stream.concat(
+                            RenderingValidator.validate(
+                                    collector, ContentBranch.without(config), subject.system())
+                                    .stream(),
+                            Stream.of(remark))
+                    .toList();
         }
 
         /**
