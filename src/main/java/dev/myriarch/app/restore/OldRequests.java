@@ -80,7 +80,9 @@ public final class OldRequests {
                                     rollout.id(),
                                     rollout.state().status().text()));
         }
-        int restarts = new OldOffersPg(open).dropRestarts(before);
+        OldOffersPg offers = new OldOffersPg(open);
+        offers.dropSecrets(before);
+        int restarts = offers.dropRestarts(before);
         if (restarts > 0) {
             lines.add("dropped " + Plural.of(restarts, "restart request"));
         }

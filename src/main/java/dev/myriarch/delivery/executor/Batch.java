@@ -30,6 +30,7 @@ record Batch(Order order, List<Update> updates) {
      * @param parameters {@code spec.update.params} of the fleet
      * @param isBack whether they go back to what they had before the rollout
      * @param isMove whether they change their distribution
+     * @param replacesNewer whether the rollout's approval covers hosts with a newer version
      */
     record Order(
             UUID rollout,
@@ -39,7 +40,8 @@ record Batch(Order order, List<Update> updates) {
             String version,
             Value.Mapping parameters,
             boolean isBack,
-            boolean isMove) {
+            boolean isMove,
+            boolean replacesNewer) {
         Order {
             Objects.requireNonNull(rollout, "rollout");
             Objects.requireNonNull(fleet, "fleet");

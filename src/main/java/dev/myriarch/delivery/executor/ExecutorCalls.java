@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.executor;
 
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
@@ -318,7 +319,8 @@ public final class ExecutorCalls implements EffectDispatcher, AutoCloseable {
                         notes.parameters(),
                         !wanted.version().equals(rollout.change().to())
                                 || !distribution.equals(notes.distribution()),
-                        wanted.distribution().isPresent()),
+                        wanted.distribution().isPresent(),
+                        RolloutFlag.REPLACES_NEWER.isOn(rollout)),
                 updates.stream()
                         .flatMap(each ->
                                 Optional.ofNullable(found.get(each.agent()))

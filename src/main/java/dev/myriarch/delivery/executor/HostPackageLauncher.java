@@ -10,6 +10,7 @@ import dev.myriarch.distribution.artifact.ArtifactId;
 import dev.myriarch.distribution.artifact.HostPackageOffer;
 import dev.myriarch.distribution.artifact.PackageOffers;
 import dev.myriarch.distribution.artifact.Preparation;
+import dev.myriarch.fleet.agent.HostState;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.lib.base.names.HostPackage;
@@ -18,6 +19,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Offers one host package to the updaters of a rollout's hosts. */
 record HostPackageLauncher(
@@ -27,6 +29,10 @@ record HostPackageLauncher(
         ActiveSnapshot snapshot,
         InstantSource clock)
         implements Launcher {
+    private static final Answer HAS_NEWER =
+            new Answer.Ineligible(
+                    "it may have a newer version than the server, as after a restore; the next rollout replaces that after an approval");
+
     @Override
     public int batchSize() {
         return 100;
@@ -65,6 +71,14 @@ record HostPackageLauncher(
         Map<AgentId, Answer> answers = new HashMap<>();
         if (target instanceof HostTarget.Wanted wanted
                 && wanted.version().equals(order.version())) {
+            if (!order.replacesNewer()) {
+                Predicate<String> isNewer =
+                        packages.newerVersions(fleet.orElseThrow(), hostPackage);
+                hosts.values().stream()
+                        .filter(host ->
+                                isNewer.test(HostState.of(host.updater()).installed(hostPackage)))
+                        .forEach(host -> answers.put(host.collector().id(), HAS_NEWER));
+            }
             packages.refusalsOf(fleet.orElseThrow(), hostPackage, order.version(), hosts.values())
                     .forEach((collector, reason) ->
                             answers.put(collector, new Answer.Ineligible(reason)));

@@ -7,6 +7,7 @@ import dev.myriarch.platform.domain.AgentId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Supplies one host package to the rollout engine. Thread-safe. */
 public interface HostPackageSource {
@@ -24,6 +25,15 @@ public interface HostPackageSource {
      */
     default Map<AgentId, String> refusals(Fleet fleet, String version, List<Host> hosts) {
         return Map.of();
+    }
+
+    /**
+     * Tests whether a version that a host reports may be newer than the fleet's target although
+     * nobody chose to go back, as after a restore. Only a rollout with an approval replaces such a
+     * version. The result is for one thread and one decision.
+     */
+    default Predicate<String> newerVersions(Fleet fleet) {
+        return _ -> false;
     }
 
     /** The file that the host downloads; empty for a package whose offer has none. */

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 
 /** The sources of host packages, and what they say about fleets and hosts. Thread-safe. */
@@ -61,6 +62,11 @@ public final class HostPackages {
             }
         }
         return versions;
+    }
+
+    /** See {@link HostPackageSource#newerVersions}. */
+    public Predicate<String> newerVersions(Fleet fleet, HostPackage hostPackage) {
+        return source(hostPackage).map(source -> source.newerVersions(fleet)).orElse(_ -> false);
     }
 
     /** See {@link HostPackageSource#artifact}. */

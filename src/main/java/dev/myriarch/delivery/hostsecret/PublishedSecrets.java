@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -28,9 +29,15 @@ public record PublishedSecrets(SortedMap<String, Entry> byName) {
      * @param digest keyed hash of the value
      * @param changedAt when the value was published
      * @param versions the package versions that contain this value, newest first
+     * @param isEarlier whether it replaced the value of a restored backup, and was published before
+     *     that one too
      */
     public record Entry(
-            String digest, List<String> fleets, Instant changedAt, List<String> versions) {
+            String digest,
+            List<String> fleets,
+            Instant changedAt,
+            List<String> versions,
+            boolean isEarlier) {
         public Entry {
             fleets = List.copyOf(fleets);
             versions = List.copyOf(versions);
@@ -65,12 +72,14 @@ public record PublishedSecrets(SortedMap<String, Entry> byName) {
 
     /**
      * @param changes by name; empty removes the secret
+     * @param earlier the names whose new value is {@link Entry#isEarlier}
      */
-    PublishedSecrets with(Map<String, Optional<SeenSecret>> changes, Instant now) {
+    PublishedSecrets with(
+            Map<String, Optional<SeenSecret>> changes, Set<String> earlier, Instant now) {
         SortedMap<String, Entry> changed = new TreeMap<>(byName);
         changes.forEach((name, seen) -> {
             if (seen.isPresent()) {
-                changed.put(name, entry(name, seen.get(), now));
+                changed.put(name, entry(name, seen.get(), earlier.contains(name), now));
             } else {
                 changed.remove(name);
             }
@@ -88,15 +97,21 @@ public record PublishedSecrets(SortedMap<String, Entry> byName) {
                                         entry.versions().stream())
                                 .distinct()
                                 .limit(entry.fleets().size() + EARLIER_VERSIONS)
-                                .toList()));
+                                .toList(),
+                        entry.isEarlier()));
         return new PublishedSecrets(changed);
     }
 
-    private Entry entry(String name, SeenSecret seen, Instant now) {
+    private Entry entry(String name, SeenSecret seen, boolean isEarlier, Instant now) {
         Entry before = byName.get(name);
         return before != null && before.digest().equals(seen.digest())
-                ? new Entry(seen.digest(), seen.fleets(), before.changedAt(), before.versions())
-                : new Entry(seen.digest(), seen.fleets(), now, List.of());
+                ? new Entry(
+                        seen.digest(),
+                        seen.fleets(),
+                        before.changedAt(),
+                        before.versions(),
+                        before.isEarlier())
+                : new Entry(seen.digest(), seen.fleets(), now, List.of(), isEarlier);
     }
 
     /** Those that get a secret, sorted. */

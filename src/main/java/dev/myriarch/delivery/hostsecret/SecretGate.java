@@ -6,7 +6,6 @@ import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.Assignment;
 import dev.myriarch.fleet.assignment.SecretWaits;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.lib.base.names.HostSecretNames;
 import dev.myriarch.platform.auth.token.HostRoute;
 import dev.myriarch.platform.domain.AgentId;
@@ -36,7 +35,8 @@ public record SecretGate(HostSecrets secrets, SecretNeeds needs, SecretsSource.F
         for (SecretNeeds.Need need : needs.of(configs)) {
             // A host with an unknown version may have the secret, so its collector decides.
             versions.computeIfAbsent(
-                            need.updater().version(), version -> namesIn(published, version))
+                            need.updater().version(),
+                            version -> secrets.records().namesIn(published, version))
                     .map(installed ->
                             SecretWaitRule.missing(
                                     need, installed, published.of(need.fleet()).keySet()))
@@ -74,17 +74,6 @@ public record SecretGate(HostSecrets secrets, SecretNeeds needs, SecretsSource.F
             config.ifPresent(hash -> next.put(agent.id(), hash));
         }
         return of(next);
-    }
-
-    private Optional<Set<String>> namesIn(PublishedSecrets published, String version) {
-        if (HostPackage.reportsOf(HostSecretNames.NO_SECRETS).contains(version)) {
-            return Optional.of(Set.of());
-        }
-        return published.fleets().stream()
-                .filter(fleet -> published.version(fleet).equals(version))
-                .findFirst()
-                .map(fleet -> published.of(fleet).keySet())
-                .or(() -> secrets.records().namesIn(version));
     }
 
     /** Answers {@code {known, names}}. It has no values, so any credential of the host may ask. */

@@ -101,6 +101,10 @@ public final class SecretOverview {
                                 inDoubt(
                                         published.version(fleet),
                                         versions.getOrDefault(fleet, Map.of()))));
+        NewerSecrets newer = new NewerSecrets(secrets.records(), published);
+        versions.forEach((fleet, hostsByVersion) ->
+                newerOnHosts(newer, fleet, hostsByVersion)
+                        .ifPresent(problem -> obstacles.putIfAbsent(fleet, problem)));
         List<Row> rows = new ArrayList<>();
         names.forEach((fleet, ofFleet) ->
                 ofFleet.forEach(name -> {
@@ -127,6 +131,20 @@ public final class SecretOverview {
                                                     .getOrDefault(name, 0))));
                 }));
         return rows;
+    }
+
+    private static Optional<String> newerOnHosts(
+            NewerSecrets newer, String fleet, Map<String, Integer> hostsByVersion) {
+        int hosts =
+                hostsByVersion.entrySet().stream()
+                        .filter(each -> newer.mayBeIn(each.getKey(), fleet))
+                        .mapToInt(Map.Entry::getValue)
+                        .sum();
+        return hosts == 0
+                ? Optional.empty()
+                : Optional.of(
+                        "%s may have a newer value than the server, as after a restore; put the current value into the file, or approve the rollout that replaces theirs"
+                                .formatted(Plural.of(hosts, "host")));
     }
 
     /** A rollback misses hosts that were installed with the version, because they have no other. */

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.hostsecret;
 
+import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Transactions;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.audit.AuditAction;
@@ -10,9 +11,11 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Publishes the changes of host secrets that all replicas see. Confined to the leader's job. */
@@ -26,8 +29,12 @@ public final class SecretPublisher {
     private SecretAgreement agreement = SecretAgreement.NONE;
     private Instant lastRun = Instant.MIN;
 
-    /** A change takes effect only with its audit entry. */
-    public record Stores(KeyValueStore values, AuditLog audit) {}
+    /**
+     * A change takes effect only with its audit entry.
+     *
+     * @param restoredAt when the last restore of the database was reviewed; the epoch without one
+     */
+    public record Stores(KeyValueStore values, AuditLog audit, Supplier<Instant> restoredAt) {}
 
     /**
      * @param settle how long a change must last
@@ -78,7 +85,8 @@ public final class SecretPublisher {
             Instant now) {
         PublishedSecrets before = stored.orElse(PublishedSecrets.NONE);
         SecretRecords records = new SecretRecords(stores.values());
-        if (!records.publish(stored, before.with(changes, now))) {
+        Set<String> earlier = earlierValues(records, before, changes, stores.restoredAt().get());
+        if (!records.publish(stored, before.with(changes, earlier, now))) {
             return false;
         }
         records.rememberNames(before);
@@ -97,6 +105,28 @@ public final class SecretPublisher {
                                     now));
         });
         return true;
+    }
+
+    /** The files may come from an older backup than the database. */
+    private Set<String> earlierValues(
+            SecretRecords records,
+            PublishedSecrets before,
+            Map<String, Optional<SeenSecret>> changes,
+            Instant restoredAt) {
+        Set<String> earlier = new HashSet<>();
+        before.byName()
+                .forEach((name, entry) ->
+                        changes.getOrDefault(name, Optional.empty())
+                                .filter(_ -> entry.changedAt().isBefore(restoredAt))
+                                .flatMap(seen -> secrets.value(name, seen.digest()))
+                                .filter(value -> wasPublished(records, name, value))
+                                .ifPresent(_ -> earlier.add(name)));
+        return earlier;
+    }
+
+    private boolean wasPublished(SecretRecords records, String name, Secret value) {
+        FingerprintKey key = secrets.settings().key().orElseThrow();
+        return records.fingerprints(key, name).containsAll(key.fingerprints(value));
     }
 
     private static AuditEvent audited(

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.HostPackage;
+import dev.myriarch.lib.base.names.HostSecretNames;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.lib.redaction.SecretFingerprints.Fingerprint;
@@ -50,7 +51,9 @@ final class SecretRecords {
                                                         json.text("digest"),
                                                         json.texts("fleets"),
                                                         Instant.parse(json.text("changedAt")),
-                                                        json.texts("versions")))));
+                                                        json.texts("versions"),
+                                                        json.optionalFlag("earlier")
+                                                                .orElse(false)))));
     }
 
     /** False when another leader has published meanwhile. */
@@ -74,8 +77,19 @@ final class SecretRecords {
         }
     }
 
-    /** Of a version that was replaced. */
-    Optional<Set<String>> namesIn(String version) {
+    /** Of a current or replaced version; empty if this database has never published it. */
+    Optional<Set<String>> namesIn(PublishedSecrets published, String version) {
+        if (HostPackage.reportsOf(HostSecretNames.NO_SECRETS).contains(version)) {
+            return Optional.of(Set.of());
+        }
+        return published.fleets().stream()
+                .filter(fleet -> published.version(fleet).equals(version))
+                .findFirst()
+                .map(fleet -> published.of(fleet).keySet())
+                .or(() -> namesInReplaced(version));
+    }
+
+    private Optional<Set<String>> namesInReplaced(String version) {
         return Optional.of(version)
                 .filter(HostPackage::isVersion)
                 .flatMap(valid -> store.find(VERSIONS + valid))
@@ -87,10 +101,16 @@ final class SecretRecords {
                 secrets.byName(),
                 entry ->
                         Map.of(
-                                "digest", Value.of(entry.digest()),
-                                "fleets", Value.ofTexts(entry.fleets()),
-                                "changedAt", Value.of(entry.changedAt().toString()),
-                                "versions", Value.ofTexts(entry.versions())));
+                                "digest",
+                                Value.of(entry.digest()),
+                                "fleets",
+                                Value.ofTexts(entry.fleets()),
+                                "changedAt",
+                                Value.of(entry.changedAt().toString()),
+                                "versions",
+                                Value.ofTexts(entry.versions()),
+                                "earlier",
+                                Value.of(entry.isEarlier())));
     }
 
     /** By replica. One without host secrets in its settings has no report. */
@@ -142,9 +162,13 @@ final class SecretRecords {
                 .toList();
     }
 
+    /** Of the current and earlier values of one secret. */
+    List<Fingerprint> fingerprints(FingerprintKey key, String name) {
+        return store.find(FINGERPRINTS + name).map(key::decrypt).orElse(List.of());
+    }
+
     void addFingerprints(FingerprintKey key, String name, List<Fingerprint> added) {
-        List<Fingerprint> earlier =
-                store.find(FINGERPRINTS + name).map(key::decrypt).orElse(List.of());
+        List<Fingerprint> earlier = fingerprints(key, name);
         store.put(
                 FINGERPRINTS + name,
                 key.encrypt(

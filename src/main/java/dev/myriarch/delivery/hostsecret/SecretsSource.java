@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Tells the rollout engine which secrets a fleet is to have, and which hosts may take them. */
@@ -83,6 +84,15 @@ public record SecretsSource(HostSecrets secrets, SecretUsage usage, FleetLimits 
                     .ifPresent(refusal -> refusals.put(host.collector().id(), refusal));
         }
         return refusals;
+    }
+
+    @Override
+    public Predicate<String> newerVersions(Fleet fleet) {
+        // From the database, because a host can install a version before this replica's refresh.
+        SecretRecords records = secrets.records();
+        NewerSecrets newer =
+                new NewerSecrets(records, records.published().orElse(PublishedSecrets.NONE));
+        return version -> newer.mayBeIn(version, fleet.name());
     }
 
     /** The configurations that the collector may run after its restart. */

@@ -13,7 +13,9 @@ public enum RolloutFlag {
     /** Some of its agents had another fleet's configuration, which only its rollback restores. */
     MOVED_AGENTS("movedAgents"),
     /** It started when the first agent of an offline fleet returned. */
-    AFTER_OUTAGE("afterOutage");
+    AFTER_OUTAGE("afterOutage"),
+    /** Its hosts may have a newer version of the package, so it starts only after an approval. */
+    REPLACES_NEWER("replacesNewer");
 
     private final String key;
 

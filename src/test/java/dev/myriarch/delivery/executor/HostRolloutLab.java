@@ -76,7 +76,12 @@ public final class HostRolloutLab implements AutoCloseable {
     }
 
     public HostRolloutLab(String policy) {
-        for (HostPackage each : HostPackage.values()) {
+        this(policy, List.of(HostPackage.values()));
+    }
+
+    /** The test registers the sources of the other packages. */
+    HostRolloutLab(String policy, List<HostPackage> faked) {
+        for (HostPackage each : faked) {
             versions.hostPackages().register(new FakeSource(each));
         }
         versions.apply("r1", "0.162.0", "{executor: updater}", policy, "");
@@ -99,19 +104,24 @@ public final class HostRolloutLab implements AutoCloseable {
                             HostPackage.ACCEPTED_ATTRIBUTE,
                             "connection,secrets,supervisor,updater"));
             for (HostPackage each : HostPackage.values()) {
-                report(
-                        number,
-                        each.text(),
-                        new PackageReport.State(
-                                OLD,
-                                Optional.empty(),
-                                "",
-                                Optional.empty(),
-                                PackageReport.Status.INSTALLED,
-                                "",
-                                OptionalInt.empty()));
+                has(number, each, OLD);
             }
         }
+    }
+
+    /** The host reports a version that it was not offered. */
+    void has(int number, HostPackage hostPackage, String version) {
+        report(
+                number,
+                hostPackage.text(),
+                new PackageReport.State(
+                        version,
+                        Optional.empty(),
+                        "",
+                        Optional.empty(),
+                        PackageReport.Status.INSTALLED,
+                        "",
+                        OptionalInt.empty()));
     }
 
     /**

@@ -111,7 +111,8 @@ class HostSecretsPgTest {
                                 .transactions(each ->
                                         new SecretPublisher.Stores(
                                                 new KeyValueStorePg(each, clock),
-                                                new AuditLogPg(each))),
+                                                new AuditLogPg(each),
+                                                () -> Instant.EPOCH)),
                         Duration.ofSeconds(10)));
     }
 

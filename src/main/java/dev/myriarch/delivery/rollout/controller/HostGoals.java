@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.controller;
 import dev.myriarch.delivery.hostpackage.HostTarget;
 import dev.myriarch.delivery.rollout.EphemeralNote;
 import dev.myriarch.delivery.rollout.RolloutEvent;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
@@ -52,6 +53,21 @@ record HostGoals(RolloutRunner runner) {
                 target.requester().map(HostTarget.Requester::reason).orElse(""),
                 isExpedited ? policy.expedited() : policy,
                 RolloutPurpose.annotate(notes, "", isExpedited));
+    }
+
+    /** For hosts that may have a newer version, so what has proven the target does not count. */
+    Goal replacingNewer(
+            Snapshot current, Fleet fleet, HostPackage hostPackage, HostTarget.Wanted target) {
+        Goal goal = of(current, fleet, hostPackage, target, false);
+        return new Goal(
+                goal.purpose(),
+                goal.from(),
+                goal.to(),
+                goal.origin(),
+                goal.by(),
+                goal.reason(),
+                goal.policy(),
+                RolloutFlag.REPLACES_NEWER.annotate(goal.annotations()));
     }
 
     /** Who changes the target of a package without a request. */

@@ -6,6 +6,7 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.FleetView;
@@ -207,8 +208,12 @@ public final class HostPlans {
             return RolloutPlanner.plan(view(key, Optional.of(goal), List.of(), live), now);
         }
         Decision plan = RolloutPlanner.plan(search(fleet, key, goal, live, true), now);
-        if (creation(plan).isEmpty()) {
+        Optional<Change.Create> creation = creation(plan);
+        if (creation.isEmpty()) {
             return plan;
+        }
+        if (replacesNewer(fleet, key, creation.get())) {
+            goal = goals.replacingNewer(current, fleet, key.hostPackage(), target);
         }
         // Only a new rollout needs the hosts that do not accept the package, which may be most.
         Decision whole =
@@ -219,6 +224,13 @@ public final class HostPlans {
                 .map(create ->
                         new RenamedFleetGuard(rollouts).apply(whole, create, recent, current, now))
                 .orElse(whole);
+    }
+
+    private boolean replacesNewer(Fleet fleet, Key key, Change.Create create) {
+        return create.targets().stream()
+                .filter(target -> TargetStatus.OPEN.contains(target.state().status()))
+                .map(target -> target.refs().from())
+                .anyMatch(packages.newerVersions(fleet, key.hostPackage()));
     }
 
     private static Optional<Change.Create> creation(Decision plan) {

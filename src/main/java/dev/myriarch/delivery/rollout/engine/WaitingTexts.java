@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.engine;
 
 import dev.myriarch.delivery.rollout.CarriedApprovalNote;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
+import dev.myriarch.delivery.rollout.NewerVersionApproval;
 import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutTarget;
@@ -275,6 +276,7 @@ final class WaitingTexts {
                 Code.APPROVAL,
                 Rollout.Wave.label(wave, rollout.waves().get(wave).name())
                         + " is awaiting approval"
+                        + NewerVersionApproval.why(rollout)
                         + whyApproval(rollout.waves(), wave)
                         + DataFlowNotes.whyUnchecked(rollout, wave)
                         + CarriedApprovalNote.why(rollout, wave),

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.engine;
 
 import dev.myriarch.delivery.rollout.CarriedApprovalNote;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
+import dev.myriarch.delivery.rollout.NewerVersionApproval;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
@@ -130,6 +131,7 @@ public final class WaveSteps {
             return false;
         }
         if (wave.requiresApproval()
+                || NewerVersionApproval.isDue(draft.context().rollout())
                 || passed(draft).isPresent()
                 || UnprovenWaves.previous(draft).isPresent()) {
             draft.set(draft.currentWave(), WaveStatus.WAITING_APPROVAL);
@@ -185,6 +187,9 @@ public final class WaveSteps {
 
     private static String because(RolloutDraft draft) {
         Rollout rollout = draft.context().rollout();
+        if (NewerVersionApproval.isDue(rollout)) {
+            return NewerVersionApproval.why(rollout);
+        }
         return UnprovenWaves.previous(draft)
                 .map(wave -> ": no agent in " + wave + " succeeded")
                 .or(() ->

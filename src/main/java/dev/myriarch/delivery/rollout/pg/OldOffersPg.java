@@ -122,6 +122,13 @@ public final class OldOffersPg {
                 parameters -> parameters.instant(before));
     }
 
+    /** A host that has kept the offered version would return to it without a rollout. */
+    public void dropSecrets(Instant before) {
+        jdbc.update(
+                "DELETE FROM host_package_offers WHERE name = 'secrets' AND offered_at < ?",
+                parameters -> parameters.instant(before));
+    }
+
     public List<Affected> affected() {
         return jdbc.list(
                 UNEXPLAINED,

@@ -1,0 +1,39 @@
+package dev.myriarch.delivery.hostsecret;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Tells whether a host may have newer secrets than the published ones, as after a restore of the
+ * server's files: the published value may then be a key that was retired. Confined to one thread.
+ */
+final class NewerSecrets {
+    private final SecretRecords records;
+    private final PublishedSecrets published;
+    private final Map<String, Optional<Set<String>>> names = new HashMap<>();
+
+    NewerSecrets(SecretRecords records, PublishedSecrets published) {
+        this.records = records;
+        this.published = published;
+    }
+
+    /**
+     * Either the database has lost the publication of the host's version, or the version has
+     * another value for a secret that went back to an earlier one.
+     */
+    boolean mayBeIn(String version, String fleet) {
+        return names.computeIfAbsent(version, _ -> records.namesIn(published, version))
+                .map(known -> known.stream().anyMatch(name -> wouldGoBack(name, version, fleet)))
+                .orElse(true);
+    }
+
+    private boolean wouldGoBack(String name, String version, String fleet) {
+        PublishedSecrets.Entry entry = published.byName().get(name);
+        return entry != null
+                && entry.isEarlier()
+                && entry.fleets().contains(fleet)
+                && !entry.versions().contains(version);
+    }
+}
