@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A production server on the last release's dump, which was loaded without the runbook. */
 final class RestoreHoldServerTest {
     private static final String COMMAND = "myriarchd review-restore";
+    private static final String CANNOT_DETECT = "cannot detect whether the database was restored";
 
     private final TestDatabase database = TestDatabase.createEmpty();
     private final ServerRecording recording = ServerRecording.of(Release.all().getLast());
@@ -103,9 +104,23 @@ final class RestoreHoldServerTest {
             execute("UPDATE restore_state SET ticks = 5");
             try (ServerProcess server = ServerProcess.start(Build.CURRENT, work, database)) {
                 assertReported(server);
+                assertThat(server.log().toString()).doesNotContain(CANNOT_DETECT);
+                server.stop();
             }
+            assertReplicaWithoutItsDiskWarns();
         } finally {
             receiver.stop(0);
+        }
+    }
+
+    private void assertReplicaWithoutItsDiskWarns() throws IOException {
+        Files.delete(work.resolve("artifacts/database-position"));
+        execute(
+                "UPDATE restore_state SET ticks = 5, held_at = NULL, evidence = NULL, server_hosts = '%s', ticked_at = now() - interval '1 hour'"
+                        .formatted(database.url().hosts().replaceAll(":\\d+$", "")));
+        try (ServerProcess server = ServerProcess.start(Build.CURRENT, work, database)) {
+            server.awaitReady();
+            assertThat(server.log().toString()).contains(CANNOT_DETECT, "persistence.enabled");
         }
     }
 

@@ -4,6 +4,8 @@ import dev.myriarch.app.restore.RestoreReview;
 import dev.myriarch.app.restore.ReviewReport;
 import dev.myriarch.app.restore.RevocationLog;
 import dev.myriarch.lib.db.Database;
+import dev.myriarch.platform.hold.DatabasePosition;
+import dev.myriarch.platform.hold.MoveCheck;
 import java.io.Console;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -58,8 +60,14 @@ public final class ReviewRestoreCommand implements Callable<Integer> {
     @Option(
             names = "--planned-move",
             description =
-                    "Only ends the hold. For a dump that was made after all replicas had stopped.")
+                    "Only ends the hold. For a copy that lacks nothing: a dump that was made after all replicas had stopped, or a lossless switchover such as blue/green. Refuses if the server ran after the copy was made.")
     private boolean isPlannedMove;
+
+    @Option(
+            names = "--accept-lost-changes",
+            description =
+                    "With --planned-move: ends the hold although the server ran after the copy was made. Hosts and tokens that were revoked since work again.")
+    private boolean acceptsLostChanges;
 
     @Option(names = "--dry-run", description = "Shows the result, and changes nothing.")
     private boolean isDryRun;
@@ -77,12 +85,19 @@ public final class ReviewRestoreCommand implements Callable<Integer> {
             throw new CommandLine.ParameterException(
                     commandLine(), "--complete takes yes or no, and needs --log");
         }
+        if (acceptsLostChanges && !isPlannedMove) {
+            throw new CommandLine.ParameterException(
+                    commandLine(), "--accept-lost-changes needs --planned-move");
+        }
         return database.use(this::review);
     }
 
     private int review(Database open) {
         InstantSource clock = InstantSource.system();
         database.requireCurrentSchema();
+        // First, because a running replica advances both.
+        Optional<DatabasePosition> seen =
+                isPlannedMove ? database.seenPosition() : Optional.empty();
         RestoreReview review = RestoreReview.begin(open, clock, isDryRun);
         print(
                 review.hold()
@@ -96,8 +111,7 @@ public final class ReviewRestoreCommand implements Callable<Integer> {
                                 "the backup has the server's state of about "
                                         + time.truncatedTo(ChronoUnit.SECONDS)));
         if (isPlannedMove) {
-            print(review.confirmPlannedMove());
-            return 0;
+            return confirmMove(review, review.checkMove(seen));
         }
         RevocationLog log = RevocationLog.read(logs, open, clock);
         log.coverage().lines().forEach(this::print);
@@ -111,6 +125,31 @@ public final class ReviewRestoreCommand implements Callable<Integer> {
         if (!isDryRun) {
             nextSteps().lines().forEach(this::print);
         }
+        return 0;
+    }
+
+    private int confirmMove(RestoreReview review, MoveCheck check) {
+        Optional<String> objection =
+                switch (check) {
+                    case CONTINUES, NO_EVIDENCE -> Optional.empty();
+                    case COPIED_WHILE_RUNNING ->
+                            Optional.of(
+                                    "A replica was running when this copy of the database was made, and artifacts.dir here does not show that the copy has its last state");
+                    case LACKS_LATER_STATE ->
+                            Optional.of(
+                                    "The server ran after this copy of the database was made: a replica has seen a later state");
+                };
+        if (objection.isPresent() && !acceptsLostChanges) {
+            refusedMove(objection.get()).lines().forEach(commandLine().getErr()::println);
+            return NEEDS_ANSWER;
+        }
+        if (check == MoveCheck.CONTINUES) {
+            print("the database has the last state that this replica saw");
+        } else if (check == MoveCheck.NO_EVIDENCE) {
+            print(
+                    "warning: cannot check that the copy lacks nothing, because artifacts.dir here has no record of its state");
+        }
+        print(review.confirmPlannedMove(acceptsLostChanges));
         return 0;
     }
 
@@ -156,15 +195,34 @@ public final class ReviewRestoreCommand implements Callable<Integer> {
         return """
         myriarchd: nothing was changed. A backup lacks later revocations, which the server's log has. Choose one:
 
+        %s
+        The copy lacks nothing: you stopped all replicas before the dump, or it was a lossless switchover, such as blue/green:
+          myriarchd review-restore%s --planned-move
+
+        Add --dry-run to see the result first.
+        """
+                .formatted(reviewChoices(), database.option());
+    }
+
+    private String refusedMove(String objection) {
+        return """
+        myriarchd: nothing was changed. %s.
+        As a planned move, hosts and tokens that were revoked since would work again, and get the current secrets. Choose one:
+
+        %s
+        You know that nothing was revoked, rotated or undone since the copy was made:
+          myriarchd review-restore%s --planned-move --accept-lost-changes
+        """
+                .formatted(objection, reviewChoices(), database.option());
+    }
+
+    private String reviewChoices() {
+        return """
         You have the log since the backup (for pods, export it from your log store):
           journalctl -u myriarchd >myriarchd.log
           myriarchd review-restore%1$s --log myriarchd.log
         The log is lost. This revokes all API tokens:
-          myriarchd review-restore%1$s --no-log
-        You stopped all replicas before you made the dump, so it lacks nothing:
-          myriarchd review-restore%1$s --planned-move
-
-        Add --dry-run to see the result first.
+          myriarchd review-restore%1$s --no-log\
         """
                 .formatted(database.option());
     }
@@ -176,8 +234,10 @@ public final class ReviewRestoreCommand implements Callable<Integer> {
           1. Wait until your hosts are listed, which can take minutes: myrctl host refused
              If one that should be gone is ready: myrctl agent revoke HOST --reason restore
           2. Admit the others: myrctl host admit --all
+             Admit each host that was installed after the backup: myrctl host admit ID --token ENROLLMENT_TOKEN
           3. Revert in Git the commits that were undone, paused or aborted since the backup: myrctl get commits
           4. Wait until all secrets are published: myrctl get host-secrets
+             If it says that hosts may have a newer value, put the current value into the secret's file
           5. When the hosts are online, drop the backup's version offers, and act on any warning: myriarchd drop-old-offers%s
           6. myrctl system allow-changes
         """

@@ -1,5 +1,6 @@
 package dev.myriarch.app.cli;
 
+import dev.myriarch.app.hold.PositionFile;
 import dev.myriarch.app.observe.TextLogFormatter;
 import dev.myriarch.app.serverconfig.ConfigLoader;
 import dev.myriarch.app.serverconfig.DatabaseConfig;
@@ -17,6 +18,7 @@ import dev.myriarch.lib.db.SchemaDecision;
 import dev.myriarch.lib.db.SchemaState;
 import dev.myriarch.lib.settings.ConfigException;
 import dev.myriarch.lib.settings.SecretFile;
+import dev.myriarch.platform.hold.DatabasePosition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -85,7 +87,7 @@ final class SettingsDatabase {
             ConfigLoader loader = new ConfigLoader(Mode.PRODUCTION, System.getenv());
             DatabaseConfig database = loader.loadDatabase(file);
             if (file.isEmpty() && database.dsn().isEmpty() && database.dsnFile().isEmpty()) {
-                file = INSTALLED.stream().filter(Files::exists).findFirst();
+                file = installed();
                 database = loader.loadDatabase(file);
             }
             return BootstrapSecrets.requiredDatabase(
@@ -93,6 +95,22 @@ final class SettingsDatabase {
         } catch (ConfigException e) {
             throw ConfigFiles.wrong(file, e);
         }
+    }
+
+    /** The last position of the database that the replica with these settings saw. */
+    Optional<DatabasePosition> seenPosition() {
+        Optional<Path> file = Optional.ofNullable(config).or(SettingsDatabase::installed);
+        try {
+            return new ConfigLoader(Mode.PRODUCTION, System.getenv())
+                    .loadArtifactsDir(file)
+                    .flatMap(directory -> new PositionFile(directory).read());
+        } catch (ConfigException e) {
+            throw ConfigFiles.wrong(file, e);
+        }
+    }
+
+    private static Optional<Path> installed() {
+        return INSTALLED.stream().filter(Files::exists).findFirst();
     }
 
     /**

@@ -11,6 +11,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -27,6 +28,7 @@ public final class HoldCapability {
     private final Optional<PositionFile> file;
     private final RestoreMonitor monitor;
     private final HeldJobs jobs;
+    private final Optional<Instant> unverifiedSince;
 
     /** Empty without a hold. Confined to the polling job. */
     private Optional<Instant> reportedAt = Optional.empty();
@@ -53,6 +55,7 @@ public final class HoldCapability {
                 new RestoreMonitor(core.database(), file.flatMap(PositionFile::read), core.clock());
         core.database().checkNewConnections(monitor::checkConnection);
         monitor.checkConnection(core.database());
+        unverifiedSince = monitor.unverifiedSince();
         monitor.poll(() -> {});
         jobs = new HeldJobs(runner, () -> monitor.current().isPresent());
         core.metrics()
@@ -60,6 +63,23 @@ public final class HoldCapability {
                         "myriarch_restore_hold",
                         "1 from a detected restore of the database until myriarchd review-restore has run, otherwise 0.",
                         () -> monitor.current().isPresent() ? 1 : 0);
+    }
+
+    /** Logs which restores this replica cannot detect. */
+    public void logDetectionLimits() {
+        unverifiedSince.ifPresent(since ->
+                LOG.log(
+                        Level.WARNING,
+                        "cannot detect whether the database was restored to its state of {0}, because {1}. If it was, run myriarchd review-restore now. To detect it next time, keep artifacts.dir on a persistent disk (Helm: persistence.enabled)",
+                        since.truncatedTo(ChronoUnit.SECONDS),
+                        file.isPresent()
+                                ? "artifacts.dir has no record of that state"
+                                : "artifacts.dir is not set"));
+        if (!monitor.knowsTimeline()) {
+            LOG.log(
+                    Level.INFO,
+                    "the database does not report its timeline, so only a replica that keeps running or keeps artifacts.dir detects a point-in-time recovery at the same address");
+        }
     }
 
     public RestoreMonitor monitor() {

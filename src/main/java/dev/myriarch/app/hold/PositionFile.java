@@ -19,7 +19,7 @@ import java.util.UUID;
  * Keeps the database's position on the replica's disk, which a restore of the database does not
  * change. A file that cannot be used only costs that evidence. Confined to one thread at a time.
  */
-final class PositionFile {
+public final class PositionFile {
     private static final Logger LOG = System.getLogger("dev.myriarch.app");
     private static final int MAX_BYTES = 200;
 
@@ -27,11 +27,11 @@ final class PositionFile {
     private final FailureLog failures = new FailureLog(LOG);
     private String written = "";
 
-    PositionFile(Path directory) {
+    public PositionFile(Path directory) {
         file = directory.resolve("database-position");
     }
 
-    Optional<DatabasePosition> read() {
+    public Optional<DatabasePosition> read() {
         try (InputStream content = Files.newInputStream(file)) {
             String[] fields =
                     new String(content.readNBytes(MAX_BYTES), StandardCharsets.UTF_8)

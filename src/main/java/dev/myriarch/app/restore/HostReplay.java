@@ -46,7 +46,7 @@ record HostReplay(Database transaction, Instant now, ReviewReport report) {
                         .formatted(Plural.of(restored, "credential")));
         if (!logged.isEmpty()) {
             report.changed(
-                    "the log has %s, of which the backup lacked %d (host credentials and enrollment tokens)"
+                    "for host credentials and enrollment tokens, the log has %s, of which the backup lacked %d"
                             .formatted(
                                     Plural.of(logged.size(), "revocation"), replay.revocations()));
         }

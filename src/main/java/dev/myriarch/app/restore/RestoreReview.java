@@ -9,6 +9,8 @@ import dev.myriarch.lib.db.Database;
 import dev.myriarch.platform.audit.AuditAction;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.auth.pg.HostCredentialStorePg;
+import dev.myriarch.platform.hold.DatabasePosition;
+import dev.myriarch.platform.hold.MoveCheck;
 import dev.myriarch.platform.hold.RestoreHold;
 import dev.myriarch.platform.hold.RestoreState;
 import dev.myriarch.platform.hold.pg.RestoreStatePg;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 
 /**
  * Makes a restored database safe to use, and ends the hold, in one transaction. A running replica
@@ -116,20 +119,44 @@ public final class RestoreReview {
         });
     }
 
-    /** For a dump that lacks nothing, because all replicas had stopped before it. */
-    public ReviewReport confirmPlannedMove() {
-        return run((transaction, report) -> {
-            audit(transaction, "planned move");
-            report.changed("confirmed the planned move; hosts, tokens and sessions stay valid");
-        });
+    /**
+     * @param seen this replica's position, read before the review began
+     */
+    public MoveCheck checkMove(Optional<DatabasePosition> seen) {
+        return MoveCheck.of(state, seen);
+    }
+
+    /**
+     * For a copy that lacks nothing. Only ends the hold.
+     *
+     * @param acceptsLostChanges false: a replica that has seen a later state holds again
+     */
+    public ReviewReport confirmPlannedMove(boolean acceptsLostChanges) {
+        return run(
+                acceptsLostChanges ? RestoreStatePg::endHold : RestoreStatePg::endHoldAfterMove,
+                (transaction, report) -> {
+                    audit(
+                            transaction,
+                            acceptsLostChanges
+                                    ? "planned move, accepting lost changes"
+                                    : "planned move");
+                    report.changed(
+                            "confirmed the planned move; hosts, tokens and sessions stay valid");
+                });
     }
 
     private ReviewReport run(BiConsumer<Database, ReviewReport> steps) {
+        return run(RestoreStatePg::endHold, steps);
+    }
+
+    private ReviewReport run(
+            BiPredicate<RestoreStatePg, RestoreState> endHold,
+            BiConsumer<Database, ReviewReport> steps) {
         try {
             return database.inTransaction(transaction -> {
                 ReviewReport report = new ReviewReport();
                 steps.accept(transaction, report);
-                if (!new RestoreStatePg(transaction).endHold(state)) {
+                if (!endHold.test(new RestoreStatePg(transaction), state)) {
                     throw new StartupException(
                             "another review finished meanwhile, so this one changed nothing; run it again if that one lacked your log");
                 }

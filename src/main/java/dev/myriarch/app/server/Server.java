@@ -85,6 +85,9 @@ public final class Server {
         HoldCapability hold =
                 new HoldCapability(
                         core, settings.artifacts().dir(), lifecycle.add("jobs", scheduling.jobs()));
+        if (!settings.install().isDevelopment()) {
+            hold.logDetectionLimits();
+        }
         JobRunner jobs = hold.jobs();
         SecretsCapability secrets = new SecretsCapability(core, lifecycle);
         AuthCapability auth = new AuthCapability(settings, core, lifecycle);

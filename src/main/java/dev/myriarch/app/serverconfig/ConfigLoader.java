@@ -134,6 +134,13 @@ public final class ConfigLoader {
         return database;
     }
 
+    /** The setting {@code artifacts.dir}, whatever is wrong with other settings. */
+    public Optional<Path> loadArtifactsDir(Optional<Path> file) {
+        Decoding decoding = new Decoding(ServerEnvironment.of(variables), new SettingProblems());
+        return Section.root(decoding, layers(root(file.map(SettingsYaml::read).orElse(""))))
+                .section("artifacts", section -> section.path("dir"));
+    }
+
     /** Every key with type, default of the production mode and variable, in the order of a file. */
     public static List<Setting> settings() {
         Decoding decoding = new Decoding(ServerEnvironment.of(Map.of()), new SettingProblems());

@@ -21,9 +21,18 @@ public record DatabasePosition(Optional<UUID> installation, Instant reviewedAt, 
 
     /** Whether the database has lost a review, or more ticks than a failover may lose. */
     boolean isBehind(DatabasePosition seen) {
+        return lacksMoreThan(MAX_LOST_TICKS, seen);
+    }
+
+    /** Whether the database has lost a review, or any tick. */
+    boolean lacksAnythingOf(DatabasePosition seen) {
+        return lacksMoreThan(0, seen);
+    }
+
+    private boolean lacksMoreThan(long lostTicks, DatabasePosition seen) {
         return isOfSameInstallation(seen)
                 && (reviewedAt.equals(seen.reviewedAt)
-                        ? seen.ticks - ticks > MAX_LOST_TICKS
+                        ? seen.ticks - ticks > lostTicks
                         : reviewedAt.isBefore(seen.reviewedAt));
     }
 

@@ -24,11 +24,20 @@ public record RestoreHold(Instant since, Evidence evidence) {
         public String text() {
             return text;
         }
+
+        /** Whether the database lacks data. A planned move leaves the other evidence too. */
+        boolean provesLoss() {
+            return this == EARLIER_STATE;
+        }
     }
 
     /** For the log, the UI and refused requests. */
     public String message() {
-        return "the database was restored (%s); hosts get no change and no secret until an administrator runs myriarchd review-restore on the server"
-                .formatted(evidence.text());
+        return "the database was restored (%s); hosts get no change and no secret until an administrator runs myriarchd review-restore on the server%s"
+                .formatted(
+                        evidence.text(),
+                        evidence.provesLoss()
+                                ? ""
+                                : ". After a move or a blue/green switchover that lost no data, add --planned-move");
     }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param server at the last tick
  * @param gap from the last write of a replica that did not shut down to the start of the current
  *     PostgreSQL server; zero or negative without one
+ * @param hadRunningReplica whether a replica that ran at the last tick has not shut down since
  * @param readAt by the clock of the database, like {@code tickedAt}
  */
 public record RestoreState(
@@ -20,6 +21,7 @@ public record RestoreState(
         DatabasePosition position,
         DatabaseServer server,
         Duration gap,
+        boolean hadRunningReplica,
         Instant tickedAt,
         Instant readAt) {
     /** The stored hold, or that of a dump on which no replica has run yet. */

@@ -66,6 +66,35 @@ final class RestoreDetectionTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "new pods after an outage, , db, 3600, true",
+        "a disk that is out of date, 10, db, 3600, true",
+        "a restart with its disk, 100, db, 3600, false",
+        "a new pod beside a running one, , db, 10, false",
+        "the first start or one after a review, , '', 3600, false"
+    })
+    void knowsWhenItCannotDetectARestore(
+            String event, @Nullable Long seenTicks, String hosts, long idle, boolean cannot) {
+        RestoreState state =
+                new RestoreState(
+                        Optional.empty(),
+                        false,
+                        position(1, 0, 100),
+                        new DatabaseServer(hosts, 2),
+                        Duration.ZERO,
+                        false,
+                        NOW,
+                        NOW.plusSeconds(idle));
+
+        assertThat(
+                        RestoreDetection.unverifiedSince(
+                                state,
+                                Optional.ofNullable(seenTicks).map(ticks -> position(1, 0, ticks))))
+                .as(event)
+                .isEqualTo(Optional.of(NOW).filter(_ -> cannot));
+    }
+
     private static DatabasePosition position(int installation, int reviewSecond, long ticks) {
         return new DatabasePosition(
                 Optional.of(new UUID(0, installation)), Instant.ofEpochSecond(reviewSecond), ticks);
@@ -78,6 +107,7 @@ final class RestoreDetectionTest {
                 position,
                 SERVER,
                 Duration.ofMinutes(gapMinutes),
+                false,
                 NOW,
                 NOW);
     }

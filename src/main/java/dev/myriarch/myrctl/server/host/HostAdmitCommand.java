@@ -139,8 +139,8 @@ final class HostAdmitCommand {
             cli.err()
                     .println(
                             "left out: "
-                                    + Plural.of(
-                                            refused.size() - shown.size(), "refused credential"));
+                                    + Plural.of(refused.size() - shown.size(), "refused credential")
+                                    + "; myrctl host refused says why. Admit a host that was installed after the backup with its ID and --token");
         }
         cli.err().flush();
         return all ? shown.stream().map(each -> ResponseFields.text(each, "id")).toList() : ids;

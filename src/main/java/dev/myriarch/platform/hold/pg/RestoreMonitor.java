@@ -9,6 +9,7 @@ import dev.myriarch.platform.hold.RestoreDetection;
 import dev.myriarch.platform.hold.RestoreHold;
 import dev.myriarch.platform.hold.RestoreState;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,6 +46,19 @@ public final class RestoreMonitor {
     /** The last position without a hold. */
     public Optional<DatabasePosition> seen() {
         return seen;
+    }
+
+    /** Whether the database reported its timeline to the last new connection. */
+    public boolean knowsTimeline() {
+        return server.timeline() > 0;
+    }
+
+    /** See {@link RestoreDetection#unverifiedSince}. Call it before the first {@link #poll}. */
+    public Optional<Instant> unverifiedSince() {
+        Reading reading = read(database);
+        return reading.state()
+                .filter(_ -> reading.hold().isEmpty())
+                .flatMap(state -> RestoreDetection.unverifiedSince(state, seen));
     }
 
     /** Reads the database first. */

@@ -32,7 +32,9 @@ public final class RestoreStatePg {
             """
             SELECT installation, reviewed_at, ticks, ticked_at, server_hosts, timeline, held_at, evidence,
               %s AS from_dump, clock_timestamp() AS read_at, pg_postmaster_start_time() AS started_at,
-              (SELECT max(greatest(heartbeat_at, ticked_at)) FROM replicas) AS active_at
+              (SELECT max(greatest(heartbeat_at, ticked_at)) FROM replicas) AS active_at,
+              EXISTS (SELECT FROM replicas
+                WHERE replicas.started_at <= ticked_at AND heartbeat_at > ticked_at - interval '1 minute') AS had_replica
             FROM restore_state
             """
                     .formatted(IS_FROM_DUMP);
@@ -40,7 +42,8 @@ public final class RestoreStatePg {
     private static final String END =
             """
             UPDATE restore_state SET held_at = NULL, evidence = NULL, ticks = ticks + 1, server_hosts = '', timeline = 0,
-              reviewed_at = greatest(clock_timestamp(), reviewed_at + interval '1 millisecond')
+              reviewed_at = CASE WHEN ? THEN greatest(clock_timestamp(), reviewed_at + interval '1 millisecond')
+                ELSE reviewed_at END
             WHERE reviewed_at = ?
             """;
 
@@ -79,7 +82,24 @@ public final class RestoreStatePg {
      * @return false if there was another review since {@code expected} was read
      */
     public boolean endHold(RestoreState expected) {
-        return jdbc.update(END, parameters -> parameters.instant(expected.position().reviewedAt()))
+        return end(expected, true);
+    }
+
+    /**
+     * Ends the hold without recording a review, so that a replica that has seen a later state
+     * starts it again.
+     *
+     * @return false if there was a review since {@code expected} was read
+     */
+    public boolean endHoldAfterMove(RestoreState expected) {
+        return end(expected, false);
+    }
+
+    private boolean end(RestoreState expected, boolean isReview) {
+        return jdbc.update(
+                        END,
+                        parameters ->
+                                parameters.bool(isReview).instant(expected.position().reviewedAt()))
                 == 1;
     }
 
@@ -147,6 +167,7 @@ public final class RestoreStatePg {
                 row.optionalInstant("active_at")
                         .map(active -> Duration.between(active, row.instant("started_at")))
                         .orElse(Duration.ZERO),
+                row.bool("had_replica"),
                 row.instant("ticked_at"),
                 row.instant("read_at"));
     }
