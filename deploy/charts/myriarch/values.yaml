@@ -112,6 +112,14 @@ podDisruptionBudget:
 # Clones and packages for hosts. They are fetched again after a restart.
 cacheSize: 10Gi
 
+# A StatefulSet with a volume for each replica, instead of a Deployment and cacheSize. The volume keeps the caches, and the
+# database's last state, with which a new pod detects a restore. Kubernetes rejects later changes of size and storageClass.
+persistence:
+  enabled: false
+  size: 10Gi
+  # Empty: the cluster's default.
+  storageClass: ""
+
 serviceAccount:
   annotations: {}
 podAnnotations: {}

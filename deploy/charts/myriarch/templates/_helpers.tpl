@@ -35,6 +35,18 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end }}
 {{- end }}
 
+{{/* The values of the replicas' volumes as YAML; empty without them. An upgrade with --reuse-values lacks the defaults. */}}
+{{- define "myriarch.persistence" -}}
+{{- if dig "enabled" false (.Values.persistence | default dict) }}
+{{- toYaml (mergeOverwrite (dict "size" "10Gi") .Values.persistence) }}
+{{- end }}
+{{- end }}
+
+{{/* Replicas cannot share their caches, and only a StatefulSet gives each pod a volume that outlasts it. */}}
+{{- define "myriarch.kind" -}}
+{{ if include "myriarch.persistence" . }}StatefulSet{{ else }}Deployment{{ end }}
+{{- end }}
+
 {{- define "myriarch.scheme" -}}
 {{ hasKey .Values.files "server.tls.certFile" | ternary "HTTPS" "HTTP" }}
 {{- end }}
@@ -102,6 +114,9 @@ port: http, scheme: {{ include "myriarch.scheme" . }}
 {{- if hasKey (dig "opamp" dict $.Values.config) $key }}
 {{- fail (printf "config.opamp.%s: the chart sets it; use the values under agents" $key) }}
 {{- end }}
+{{- end }}
+{{- if and (include "myriarch.persistence" .) (not (hasPrefix "/var/lib/myriarch/" (dig "artifacts" "dir" "/var/lib/myriarch/artifacts" .Values.config))) }}
+{{- fail "config.artifacts.dir: with persistence, it must be below /var/lib/myriarch, where the volume is; leave it out" }}
 {{- end }}
 {{- range $setting, $source := .Values.files }}
 {{- if eq (hasKey $source "secret") (hasKey $source "configMap") }}

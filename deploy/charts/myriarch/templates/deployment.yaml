@@ -1,12 +1,28 @@
+{{- $persistence := include "myriarch.persistence" . | fromYaml -}}
 apiVersion: apps/v1
-kind: Deployment
+kind: {{ include "myriarch.kind" . }}
 metadata:
   name: {{ include "myriarch.name" . }}
   labels: {{- include "myriarch.labels" . | nindent 4 }}
 spec:
   replicas: {{ .Values.replicaCount }}
+  {{- with $persistence }}
+  serviceName: {{ include "myriarch.name" $ }}
+  # Otherwise a pod that is not ready would block the rollback that repairs it.
+  podManagementPolicy: Parallel
+  volumeClaimTemplates:
+    # Kubernetes rejects any change of this, so it has no label with a version.
+    - metadata: {name: cache}
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .storageClass }}
+        storageClassName: {{ . | quote }}
+        {{- end }}
+        resources: {requests: {storage: {{ .size }}}}
+  {{- else }}
   strategy:
     rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
+  {{- end }}
   selector:
     matchLabels: {{- include "myriarch.selector" . | nindent 6 }}
   template:
@@ -64,8 +80,10 @@ spec:
         - name: config
           configMap: {name: {{ include "myriarch.name" . }}}
         {{- include "myriarch.files" . | nindent 8 }}
+        {{- if not $persistence }}
         - name: cache
           emptyDir: {sizeLimit: {{ .Values.cacheSize }}}
+        {{- end }}
         - name: tmp
           emptyDir: {sizeLimit: 1Gi}
       topologySpreadConstraints:
