@@ -87,7 +87,7 @@ final class RestoreRunbook {
         }
     }
 
-    private static void awaitOnline(HostLab lab, List<Machine> hosts) {
+    static void awaitOnline(HostLab lab, List<Machine> hosts) {
         for (Machine host : hosts) {
             lab.await(
                     host.name() + " and its updater reconnect",
@@ -98,7 +98,7 @@ final class RestoreRunbook {
         }
     }
 
-    private static List<Value> items(HostLab lab, String path) {
+    static List<Value> items(HostLab lab, String path) {
         return lab.api().get(path).at("items").elementsOrEmpty();
     }
 

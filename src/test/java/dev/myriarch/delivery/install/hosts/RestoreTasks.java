@@ -5,14 +5,17 @@ import static dev.myriarch.delivery.install.hosts.LifecycleLab.key;
 import static dev.myriarch.testing.ApiClient.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.lib.base.Value;
 import java.io.IOException;
 import java.util.List;
 
 /**
- * Restores one backup twice, without and with the review. After the backup, web-3 was
- * decommissioned, two tokens on its disk were revoked, and the fleet's key was rotated.
+ * Restores one backup three times: as a planned move, with the review, and with the server's files.
+ * After the backup, web-3 was decommissioned, two tokens on its disk were revoked, and the fleet's
+ * key was rotated.
  */
 final class RestoreTasks implements HostTasks {
+    private static final String PAGE = "docs/operate/backup-restore.md";
     private static final int CURRENT_KEY = 3;
 
     /** Of ten a second. A server without the hold sends the key within a minute. */
@@ -23,6 +26,8 @@ final class RestoreTasks implements HostTasks {
         try (KeyCheckingBackend backend = KeyCheckingBackend.start(key(2));
                 InstallationGuide guide = new InstallationGuide(lab)) {
             LifecycleLab life = new LifecycleLab(lab, lab.server(), guide, backend);
+            // As myriarchd init sets it.
+            life.server().configure("artifacts: {dir: /var/lib/myriarch/artifacts}");
             guide.setUpFleets(key(1), key(2));
             guide.selectForSecondFleet("web-1, web-2, web-3");
             List<Machine> kept = List.of(install(life, "web-1"), install(life, "web-2"));
@@ -31,12 +36,14 @@ final class RestoreTasks implements HostTasks {
             leakTokens(life, removed);
 
             RestoreRunbook.backup(lab);
+            life.follow(ManualSection.read(PAGE, "Backup").line("tar "));
             life.follow("myrctl host decommission web-3 --yes; myrctl token revoke leaked");
             life.startRotation(CURRENT_KEY);
             life.finishRotation(CURRENT_KEY, kept);
 
             restoreWithoutReview(life, kept, removed);
             restoreWithReview(life, kept, removed);
+            replaceLostMachine(life, kept, removed);
         }
     }
 
@@ -76,23 +83,20 @@ final class RestoreTasks implements HostTasks {
     private static void restoreWithoutReview(LifecycleLab life, List<Machine> kept, Machine removed)
             throws IOException {
         RestoreRunbook.load(life.lab(), "unreviewed");
+        assertPlannedMoveIsRefused(life, "The server ran after this copy");
         life.server().restart();
         removed.run("systemctl restart otelcol-supervisor myriarch-updater");
 
-        NumberedRecords records = life.records(kept.getFirst());
-        int enough = records.acknowledged() + RECORDS_DURING_HOLD;
-        life.lab()
-                .await(
-                        "the collectors run during the hold",
-                        () -> records.acknowledged() >= enough);
+        awaitRecords(life, kept);
 
+        assertPlannedMoveIsRefused(life, "The server ran after this copy");
         assertThat(text(life.lab().api().get("/stats/overview"), "server.readOnly.reason"))
                 .contains("myriarchd review-restore");
         assertThat(createEnrollmentToken(removed, "refusal.json")).isEqualTo("409");
         assertStatuses(removed, "503", "503");
         assertOutcome(life, kept, removed);
         passed(
-                "without the review the server holds: no removed host or revoked token gets the key, and no record is lost");
+                "a stale dump is no planned move, and the server holds: no removed host or revoked token gets the key, and no record is lost");
     }
 
     private static void restoreWithReview(LifecycleLab life, List<Machine> kept, Machine removed)
@@ -107,6 +111,64 @@ final class RestoreTasks implements HostTasks {
         assertStatuses(removed, "401", "401");
         assertOutcome(life, kept, removed);
         passed("after the review they stay out, and the other hosts return without a lost record");
+    }
+
+    private static void replaceLostMachine(LifecycleLab life, List<Machine> kept, Machine removed)
+            throws IOException {
+        List<String> steps =
+                ManualSection.read(PAGE, "Replace a lost machine")
+                        .replacing("gateway-token", "payments-token")
+                        .replacing("host admit", "host admit --yes")
+                        .blocks("sh");
+        life.follow("systemctl stop myriarchd; rm -r /etc/myriarch /var/lib/myriarch/*");
+        life.follow(steps.get(0));
+        // Instead of the second step, because the lab's PostgreSQL runs beside the machines.
+        RestoreRunbook.load(life.lab(), "replaced");
+        assertPlannedMoveIsRefused(life, "A replica was running when this copy");
+        life.follow(steps.get(2));
+        life.server().awaitReady();
+        kept.forEach(host -> RestoreRunbook.awaitRefused(life.lab(), host));
+        life.follow(steps.get(3));
+        RestoreRunbook.awaitOnline(life.lab(), kept);
+        life.follow(steps.get(4));
+
+        life.lab()
+                .await(
+                        "the rollout of the retired key awaits approval",
+                        () -> text(secretsRollout(life), "status").equals("waiting_approval"));
+        awaitRecords(life, kept);
+        assertThat(life.follow("myrctl get host-secrets"))
+                .contains("2 hosts may have a newer value than the server");
+        assertThat(life.follow("myrctl describe rollout " + text(secretsRollout(life), "id")))
+                .contains("as after a restore");
+
+        life.follow(steps.get(5));
+        life.server().awaitReady();
+        life.awaitCount(2, 2);
+        life.awaitRollouts(
+                "the waiting rollout ends",
+                () -> text(secretsRollout(life), "status").equals("superseded"));
+        assertThat(life.backend().senders(key(CURRENT_KEY - 1))).isEmpty();
+        assertOutcome(life, kept, removed);
+        passed("after the loss of the machine, no host goes back to the retired key");
+    }
+
+    private static Value secretsRollout(LifecycleLab life) {
+        return RestoreRunbook.items(life.lab(), "/rollouts?hostPackage=secrets").stream()
+                .findFirst()
+                .orElse(Value.emptyMapping());
+    }
+
+    private static void assertPlannedMoveIsRefused(LifecycleLab life, String reason) {
+        assertThat(life.follow("myriarchd review-restore --planned-move 2>&1 || echo status $?"))
+                .contains(reason, "status 2");
+    }
+
+    /** Gives the server time to change a host. */
+    private static void awaitRecords(LifecycleLab life, List<Machine> kept) {
+        NumberedRecords records = life.records(kept.getFirst());
+        int enough = records.acknowledged() + RECORDS_DURING_HOLD;
+        life.lab().await("the collectors keep running", () -> records.acknowledged() >= enough);
     }
 
     private static void assertOutcome(LifecycleLab life, List<Machine> kept, Machine removed) {
