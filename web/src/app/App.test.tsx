@@ -131,6 +131,7 @@ describe('the application', () => {
   it('names the review during a restore hold, also as the cause of offline agents', async () => {
     await openStoppedByServer(true);
     await screen.findByText('myriarchd review-restore');
+    await screen.findByText('--planned-move');
     await screen.findByText(/^After a restore, the server refuses hosts/);
     expect(screen.queryByText(/A site is cut off|Allow changes/)).toBeNull();
   });

@@ -68,7 +68,8 @@ function RestoreHoldBanner() {
       <span className={styles.text}>
         <strong>The database was restored and needs a review.</strong> Collectors keep running, but
         hosts get no change and no secret, and these pages show the backup's data. Run{' '}
-        <code>myriarchd review-restore</code> on the server.
+        <code>myriarchd review-restore</code> on the server. After a move or switchover that lost no
+        data, add <code>--planned-move</code>.
       </span>
       <RunbookLink name="restore" />
     </div>

@@ -10,7 +10,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RolloutFlagTest {
 
     @ParameterizedTest
-    @CsvSource({"CATCH_UP, catchUp", "WITHDRAWAL, withdrawsPromotion", "AFTER_OUTAGE, afterOutage"})
+    @CsvSource({
+        "CATCH_UP, catchUp",
+        "WITHDRAWAL, withdrawsPromotion",
+        "AFTER_OUTAGE, afterOutage",
+        "REPLACES_NEWER, replacesNewer"
+    })
     void keepsItsStoredKeyAndTheOtherAnnotations(RolloutFlag flag, String key) {
         Value.Mapping annotated = flag.annotate(new Value.Mapping(Map.of("other", Value.of(1))));
 
