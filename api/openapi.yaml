@@ -8085,6 +8085,7 @@ components:
           description: Reverted settings that the planned revision still has
           items: {type: string}
         waitingAgents: {type: integer, description: Number of agents from other fleets that keep their configuration until the pin ends; absent if there are none}
+        appliesAgain: {type: boolean, description: "Present if the fleet is not pinned now, and the planned revision would restore its pin"}
     GitOpsPlanLoss:
       type: object
       description: Agents that keep what they run and get nothing new

@@ -15,15 +15,15 @@ import java.util.Set;
 
 /**
  * Finds the ended pins that must apply again. After an undo in staging and production, the pin of
- * production ends, because the withdrawn promotion holds the change. A commit that removes an
- * upstream fleet ends that wait, and would deliver the undone change. Thread-safe.
+ * production ends, because the withdrawn promotion holds the change. A commit that removes or
+ * replaces an upstream fleet ends that wait, and would deliver the undone change. Thread-safe.
  */
 public record EndedPins(
         RevisionStore revisions, FleetRenderer renderer, PromotionStore promotions) {
 
     /**
-     * Call before the promotions have taken the commit. Each pin is suspended, and is to the
-     * fleet's last good revision, so that a later hotfix stays.
+     * Call before the promotions have taken the commit. Each pin is to the fleet's last good
+     * revision, so that a later hotfix stays.
      */
     public List<Pin> neededBy(Snapshot commit) {
         List<Pin> ended = revisions.pinsEndedByGit();
@@ -36,14 +36,14 @@ public record EndedPins(
                 .flatMap(promotion ->
                         ended.stream()
                                 .filter(pin -> promotion.isWithdrawn(pin.reverted().revision()))
-                                .flatMap(pin -> suspended(pin, promotion).stream())
+                                .flatMap(pin -> restored(pin, promotion).stream())
                                 .filter(pin -> isNeeded(pin, promotion, commit.declared()))
                                 .limit(1))
                 .toList();
     }
 
     /** Empty for the pin of another fleet. The entries follow a renamed fleet; the pin does not. */
-    private Optional<Pin> suspended(Pin ended, Promotion promotion) {
+    private Optional<Pin> restored(Pin ended, Promotion promotion) {
         FleetRevisions own = revisions.read(promotion.fleet());
         boolean isOwn =
                 own.entries().stream()
@@ -55,7 +55,7 @@ public record EndedPins(
                         new Pin(
                                 ended.id(),
                                 promotion.fleet(),
-                                Pin.State.RELEASED,
+                                Pin.State.ACTIVE,
                                 good.revision(),
                                 good.declaredAs(),
                                 checked.reverted(),
@@ -64,8 +64,8 @@ public record EndedPins(
 
     private boolean isNeeded(Pin pin, Promotion promotion, Snapshot commit) {
         return fleetsOf(pin, commit).stream()
-                .filter(fleet -> fleet.upstreams().size() < promotion.after().fleets().size())
-                .anyMatch(fleet -> hasUndoneChange(fleet, pin, commit));
+                .filter(fleet -> !fleet.upstreams().containsAll(promotion.after().fleets()))
+                .anyMatch(fleet -> wouldGetUndoneChange(fleet, pin, commit));
     }
 
     private List<Fleet> fleetsOf(Pin pin, Snapshot commit) {
@@ -77,9 +77,10 @@ public record EndedPins(
                                 .toList());
     }
 
-    private boolean hasUndoneChange(Fleet fleet, Pin pin, Snapshot commit) {
+    private boolean wouldGetUndoneChange(Fleet fleet, Pin pin, Snapshot commit) {
         Pin inherited = pin.requestedAgain(fleet.name(), pin.id());
-        return renderer.judge(inherited, commit, pin.fleet(), (_, _) -> false, (_, _) -> false)
-                instanceof Verdict.Stays;
+        return renderer.losesUpstream(inherited, commit)
+                && renderer.judge(inherited, commit, pin.fleet(), (_, _) -> false, (_, _) -> false)
+                        instanceof Verdict.Stays;
     }
 }

@@ -68,8 +68,10 @@ public final class AssignmentDryRun {
      * What a revision would mean for a pin.
      *
      * @param waiting the {@link MovedAgents} that would keep their configuration until it ends
+     * @param isRestored the pin is suspended or has ended, and would apply again
      */
-    public record PinOutcome(Pin pin, FleetRenderer.Verdict verdict, Set<AgentId> waiting) {}
+    public record PinOutcome(
+            Pin pin, FleetRenderer.Verdict verdict, Set<AgentId> waiting, boolean isRestored) {}
 
     /**
      * Whether the candidate returns Git to the backup's configuration for an agent that keeps
@@ -115,11 +117,13 @@ public final class AssignmentDryRun {
      */
     public List<PinOutcome> run(
             Snapshot candidate, BiPredicate<String, String> isWithdrawn, Listener listener) {
-        Map<String, Pin> then = new TreeMap<>(revisions.reloadPins());
+        Map<String, Pin> stored = revisions.reloadPins();
+        Map<String, Pin> then = new TreeMap<>(stored);
         endedPins.apply(candidate).forEach(pin -> then.putIfAbsent(pin.fleet(), pin));
         Map<String, PinOutcome> pins = new TreeMap<>();
         Map<String, Pin> staying = new TreeMap<>();
         for (Pin pin : then.values().stream().filter(Pin::stands).toList()) {
+            boolean isRestored = pin.isSuspended() || !stored.containsKey(pin.fleet());
             List<Pin> next = new ArrayList<>();
             renderer.successors(pin, candidate)
                     .forEach(name -> next.add(pin.requestedAgain(name, pin.id())));
@@ -136,8 +140,8 @@ public final class AssignmentDryRun {
                         && merged.verdict() instanceof FleetRenderer.Verdict.Stays) {
                     continue;
                 }
-                if (stays || pin.holds()) {
-                    pins.put(each.fleet(), new PinOutcome(each, verdict, Set.of()));
+                if (stays || !isRestored) {
+                    pins.put(each.fleet(), new PinOutcome(each, verdict, Set.of(), isRestored));
                 }
                 if (stays) {
                     staying.put(each.fleet(), pin);
@@ -150,7 +154,11 @@ public final class AssignmentDryRun {
         Map<String, Set<AgentId>> waiting =
                 decide(revisions.beforePreview(candidate, then), staying, listener);
         pins.replaceAll((fleet, each) ->
-                new PinOutcome(each.pin(), each.verdict(), waiting.getOrDefault(fleet, Set.of())));
+                new PinOutcome(
+                        each.pin(),
+                        each.verdict(),
+                        waiting.getOrDefault(fleet, Set.of()),
+                        each.isRestored()));
         return List.copyOf(pins.values());
     }
 

@@ -237,7 +237,8 @@ public final class FleetRenderer {
      * next one usually keeps a part of it.
      *
      * <p>A withdrawn promotion is no fix: the earlier revision can have other values that the
-     * operator has reverted too. During a withdrawal, the pin ends only if that changes no setting.
+     * operator has reverted too. During a withdrawal, the pin ends only if that changes no setting,
+     * and the fleet still has the upstream fleets that hold the change.
      *
      * @param membersOf the fleet that the pin's agents are stored in, which in the preview of a
      *     rename is not the pin's
@@ -283,6 +284,9 @@ public final class FleetRenderer {
         }
         BooleanSupplier awaitsPromotion =
                 () -> pin.holds() && isWithdrawn.test(pin.fleet(), pin.reverted().revision());
+        if (losesUpstream(pin, commit) && awaitsPromotion.getAsBoolean()) {
+            return new Verdict.Stays(List.of());
+        }
         // A template can put the fleet's name into a bad value, and a rename does not fix that.
         return withheld.stream()
                 .flatMap(change ->
@@ -302,6 +306,32 @@ public final class FleetRenderer {
                         awaitsPromotion.getAsBoolean()
                                 ? compareAll(good.get(), next.get(), membersOf)
                                 : new Verdict.Ends());
+    }
+
+    /**
+     * Whether the fleet no longer follows an upstream fleet of the reverted revision. A renamed one
+     * is known by its selector.
+     */
+    public boolean losesUpstream(Pin pin, Snapshot commit) {
+        List<Fleet> present =
+                commit.fleet(pin.fleet()).stream()
+                        .flatMap(each -> upstreams(commit, each))
+                        .toList();
+        Predicate<Fleet> remains =
+                earlier ->
+                        present.stream()
+                                .anyMatch(each ->
+                                        each.name().equals(earlier.name())
+                                                || each.match()
+                                                        .selector()
+                                                        .equals(earlier.match().selector()));
+        return !revisions.before(commit).reverted(pin).stream()
+                .flatMap(source -> upstreams(source.revision(), source.fleet()))
+                .allMatch(remains);
+    }
+
+    private static Stream<Fleet> upstreams(Snapshot revision, Fleet fleet) {
+        return fleet.upstreams().stream().flatMap(name -> revision.fleet(name).stream());
     }
 
     private Verdict compareAll(FleetSource good, FleetSource next, String membersOf) {

@@ -251,18 +251,15 @@ final class PlanFormatter {
     }
 
     private static String pin(Value pin) {
-        String pinned =
-                "%s is pinned to %s"
-                        .formatted(
-                                plain(pin, "fleet"),
-                                ShortRevision.withLabel(
-                                        plain(pin, "revision"), plain(pin, "label")));
+        String fleet = plain(pin, "fleet");
+        String revision = ShortRevision.withLabel(plain(pin, "revision"), plain(pin, "label"));
         if (is(pin, "ends")) {
-            return pinned + "; this revision ends the pin";
+            return "%s is pinned to %s; this revision ends the pin".formatted(fleet, revision);
         }
         List<String> remaining = pin.at("remaining").textsOrEmpty();
-        return pinned
-                + " and stays pinned"
+        return (is(pin, "appliesAgain")
+                        ? "%s would be pinned to %s again".formatted(fleet, revision)
+                        : "%s is pinned to %s and stays pinned".formatted(fleet, revision))
                 + (remaining.isEmpty()
                         ? ""
                         : ": this revision still has the reverted "

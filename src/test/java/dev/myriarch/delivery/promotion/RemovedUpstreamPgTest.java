@@ -75,11 +75,20 @@ final class RemovedUpstreamPgTest {
         undoIn(AFTER_BOTH, "staging", "qa");
 
         lab.fleets.put("production", AFTER_QA);
-        assertThat(plansPin()).isFalse();
+        assertThat(plansPin()).isTrue();
         commitWithoutChangeInProduction();
-        assertThat(pin()).isEmpty();
 
         lab.fleets.put("production", "");
+        commitWithoutChangeInProduction();
+        assertThat(pin()).isPresent();
+        assertThat(restorations()).hasSize(1);
+    }
+
+    @Test
+    void restoresThePinWhenAnotherFleetReplacesTheUpstreamFleet() {
+        undoIn(AFTER, "staging");
+
+        lab.fleets.put("production", AFTER_QA);
         assertThat(plansPin()).isTrue();
         commitWithoutChangeInProduction();
         assertThat(pin()).isPresent();
@@ -126,7 +135,7 @@ final class RemovedUpstreamPgTest {
         var candidate = new Snapshot("planned", lab.repository().snapshot().objects());
         return lab.database.previewer().of(candidate, _ -> Optional.empty()).pins().stream()
                 .filter(each -> each.pin().fleet().equals("production"))
-                .anyMatch(each -> each.verdict() instanceof Verdict.Stays);
+                .anyMatch(each -> each.isRestored() && each.verdict() instanceof Verdict.Stays);
     }
 
     private Optional<Pin> pin() {

@@ -50,6 +50,22 @@ final class PlanCommentTest {
     }
 
     @Test
+    void aPinThatWouldApplyAgainIsNotCalledPresent() {
+        Value plan =
+                Json.read(
+                        """
+                        {"valid": true, "agents": 2, "changed": 0, "pins": [
+                          {"fleet": "live", "revision": "abc1234", "ends": false, "remaining": [], "appliesAgain": true},
+                          {"fleet": "test", "revision": "abc1234", "ends": false, "remaining": []}]}
+                        """);
+
+        assertThat(PlanFormatter.text(plan, Detail.NONE))
+                .contains(
+                        "live would be pinned to abc1234 again",
+                        "test is pinned to abc1234 and stays pinned");
+    }
+
+    @Test
     void stagesNameWhatEachFleetWaitsFor() {
         Value plan =
                 Json.read(

@@ -210,7 +210,13 @@ public record PlanBodies(
         return switch (outcome.verdict()) {
             case FleetRenderer.Verdict.Ends _ ->
                     new GitOpsPlanPinDto(
-                            pin.fleet(), pin.revision(), label, true, List.of(), Optional.empty());
+                            pin.fleet(),
+                            pin.revision(),
+                            label,
+                            true,
+                            List.of(),
+                            Optional.empty(),
+                            Optional.empty());
             case FleetRenderer.Verdict.Stays(List<String> remaining) ->
                     new GitOpsPlanPinDto(
                             pin.fleet(),
@@ -218,7 +224,8 @@ public record PlanBodies(
                             label,
                             false,
                             remaining,
-                            Optional.of(outcome.waiting().size()).filter(agents -> agents > 0));
+                            Optional.of(outcome.waiting().size()).filter(agents -> agents > 0),
+                            Optional.of(true).filter(_ -> outcome.isRestored()));
         };
     }
 
