@@ -284,7 +284,7 @@ final class ServerInitScenarioTest {
             failsWith(
                     "--git-known-hosts-file",
                     input(ssh.knownHost("other")),
-                    "has no key for 127.0.0.1");
+                    "has no key for [127.0.0.1]:");
             failsWith("--git-ssh-key-file", input("hunter2"), "repository: ");
 
             assertThat(succeeds()).doesNotContain("without fleets");

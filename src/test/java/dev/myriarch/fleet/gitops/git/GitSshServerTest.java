@@ -136,7 +136,10 @@ final class GitSshServerTest {
     @Test
     void onlyTheKnownServerIsTalkedTo() throws Exception {
         try (SshServer server = start("ed25519")) {
-            assertFailed(fetch(server), "has no key for localhost; the server presented SHA256:");
+            assertFailed(
+                    fetch(server),
+                    "has no key for [localhost]:%d; the server presented SHA256:"
+                            .formatted(server.port()));
 
             Files.writeString(knownHosts, server.knownHost("localhost"));
             SshServer.makeKey(folder, "other", "ed25519");
