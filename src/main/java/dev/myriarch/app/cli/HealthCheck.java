@@ -1,5 +1,7 @@
 package dev.myriarch.app.cli;
 
+import dev.myriarch.lib.http.tls.DefaultCas;
+import dev.myriarch.lib.http.tls.TlsContexts;
 import dev.myriarch.app.observe.TextLogFormatter;
 import dev.myriarch.lib.base.Brand;
 import dev.myriarch.lib.base.Secret;
@@ -113,11 +115,7 @@ final class HealthCheck {
     }
 
     private static SSLContext trustingTheSystem() {
-        try {
-            return SSLContext.getDefault();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has TLS", e);
-        }
+        return TlsContexts.outbound(DefaultCas.withSystem(), List.of(), Optional.empty());
     }
 
     /** The usual context reads all authorities of the system, which costs more than the check. */

@@ -61,7 +61,7 @@ public final class HealthcheckCommand implements Callable<Integer> {
     @Option(
             names = "--ca-file",
             paramLabel = "FILE",
-            description = "PEM file with the CAs to trust (default: Java's trust store).")
+            description = "PEM file with the CAs to trust (default: those of Java and the system).")
     private @Nullable Path caFile;
 
     @Option(

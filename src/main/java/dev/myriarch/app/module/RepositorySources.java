@@ -48,7 +48,9 @@ public final class RepositorySources {
                     "repository",
                     new GitSource(settings(gitops, limits, access(gitops.auth())), outbound));
         } catch (TlsFileException e) {
-            throw new StartupException("gitops.auth.caFile: " + e.getMessage(), e);
+            boolean isOfGit = gitops.auth().caFile().filter(e::isAbout).isPresent();
+            throw new StartupException(
+                    (isOfGit ? "gitops.auth.caFile: " : "outbound.caFile: ") + e.getMessage(), e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.myriarch.lib.db;
 
+import dev.myriarch.lib.http.tls.DefaultCas;
 import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.lib.http.tls.CertifiedKey;
 import dev.myriarch.lib.http.tls.PemFile;
@@ -17,7 +18,6 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
-import org.jspecify.annotations.Nullable;
 import org.postgresql.ssl.NonValidatingFactory;
 import org.postgresql.ssl.WrappedFactory;
 import org.postgresql.util.PSQLException;
@@ -138,14 +138,12 @@ public final class DatabaseSocketFactory extends WrappedFactory {
         return managers.getTrustManagers();
     }
 
-    /** Null selects the runtime's CAs. */
-    private static @Nullable KeyStore roots(String file)
-            throws GeneralSecurityException, IOException {
-        if (file.equals(SYSTEM)) {
-            return null;
-        }
+    private static KeyStore roots(String file) throws GeneralSecurityException, IOException {
         KeyStore store = emptyStore();
-        List<X509Certificate> certificates = PemFile.read(Path.of(file)).certificates();
+        List<X509Certificate> certificates =
+                file.equals(SYSTEM)
+                        ? DefaultCas.withSystem().certificates()
+                        : PemFile.read(Path.of(file)).certificates();
         for (int at = 0; at < certificates.size(); at++) {
             store.setCertificateEntry("ca-" + at, certificates.get(at));
         }

@@ -39,7 +39,9 @@ public final class HttpCaller {
         this.tls =
                 options.known()
                         .map(PinnedCertificate::context)
-                        .orElseGet(() -> TlsContexts.outbound(caFiles, options.certificate()));
+                        .orElseGet(() ->
+                                TlsContexts.outbound(
+                                        outbound.defaultCas(), caFiles, options.certificate()));
     }
 
     HttpCaller(Outbound outbound, Outbound.Settings settings, SSLContext tls) {

@@ -1,5 +1,8 @@
 package dev.myriarch.lib.outbound;
 
+import dev.myriarch.lib.http.tls.CaBundle;
+import dev.myriarch.lib.http.tls.DefaultCas;
+import java.util.function.Supplier;
 import dev.myriarch.lib.http.net.Cidr;
 import dev.myriarch.lib.http.net.Deadline;
 import dev.myriarch.lib.outbound.OutboundException.Kind;
@@ -32,6 +35,7 @@ public final class Outbound {
     private final AddressPolicy policy;
     private final Resolver resolver;
     private final NoProxy noProxy;
+    private final Supplier<CaBundle> defaultCas;
 
     /**
      * @param allowed networks that may be called besides public addresses
@@ -50,10 +54,21 @@ public final class Outbound {
     }
 
     Outbound(Settings settings, Resolver resolver) {
-        this(settings, resolver, new AddressPolicy(settings.allowed()), NoProxy.NONE);
+        this(
+                settings,
+                resolver,
+                new AddressPolicy(settings.allowed()),
+                NoProxy.NONE,
+                DefaultCas::withSystem);
     }
 
-    private Outbound(Settings settings, Resolver resolver, AddressPolicy policy, NoProxy noProxy) {
+    private Outbound(
+            Settings settings,
+            Resolver resolver,
+            AddressPolicy policy,
+            NoProxy noProxy,
+            Supplier<CaBundle> defaultCas) {
+        this.defaultCas = defaultCas;
         this.noProxy = noProxy;
         this.settings = settings;
         this.policy = policy;
@@ -74,7 +89,12 @@ public final class Outbound {
                 new Settings(List.of(), caFile, proxy),
                 Resolver.SYSTEM,
                 AddressPolicy.anywhere(),
-                noProxy);
+                noProxy,
+                DefaultCas::ofJava);
+    }
+
+    CaBundle defaultCas() {
+        return defaultCas.get();
     }
 
     /** Calls over HTTP as the settings say. */

@@ -60,7 +60,7 @@ final class ExecutorFields {
                             optional(
                                     "caFile",
                                     TEXT,
-                                    "CA file in executors.secretDir; adds to Java's trust store."),
+                                    "CA file in executors.secretDir; adds to the system's CAs."),
                             required(
                                     "jobTemplateId",
                                     new IntType(1, Integer.MAX_VALUE),

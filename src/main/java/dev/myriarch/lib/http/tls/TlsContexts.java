@@ -52,11 +52,12 @@ public final class TlsContexts {
     public record ClientFiles(Path certificateFile, Path keyFile) {}
 
     /**
-     * For calls to anybody: trusts the authorities of the JDK and those in the files.
+     * For calls to anybody: trusts the default CAs and those in the files.
      *
      * @throws TlsFileException when a file cannot be used
      */
-    public static SSLContext outbound(List<Path> caFiles, Optional<ClientFiles> own) {
+    public static SSLContext outbound(
+            CaBundle defaults, List<Path> caFiles, Optional<ClientFiles> own) {
         try {
             KeyManager @Nullable [] keys = null;
             if (own.isPresent()) {
@@ -67,15 +68,8 @@ public final class TlsContexts {
                                         PemFile.read(own.get().keyFile())));
             }
             KeyStore store = emptyStore();
-            TrustManagerFactory system = TrustManagerFactory.getInstance("PKIX");
-            system.init((KeyStore) null);
-            int number = 0;
-            for (TrustManager manager : system.getTrustManagers()) {
-                if (manager instanceof X509TrustManager trust) {
-                    for (X509Certificate authority : trust.getAcceptedIssuers()) {
-                        store.setCertificateEntry("system-" + number++, authority);
-                    }
-                }
+            for (X509Certificate authority : defaults.certificates()) {
+                store.setCertificateEntry("default-" + store.size(), authority);
             }
             for (Path file : caFiles) {
                 add(store, PemFile.read(file));

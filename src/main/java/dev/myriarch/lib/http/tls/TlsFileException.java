@@ -11,4 +11,8 @@ public final class TlsFileException extends RuntimeException {
     TlsFileException(Path file, String problem, Throwable cause) {
         super(file + ": " + problem, cause);
     }
+
+    public boolean isAbout(Path file) {
+        return String.valueOf(getMessage()).startsWith(file + ": ");
+    }
 }
