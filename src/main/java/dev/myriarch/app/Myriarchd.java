@@ -1,5 +1,6 @@
 package dev.myriarch.app;
 
+import dev.myriarch.app.observe.JournalPriorities;
 import dev.myriarch.app.cli.AuthCommand;
 import dev.myriarch.app.cli.DropOldOffersCommand;
 import dev.myriarch.app.cli.HealthcheckCommand;
@@ -69,17 +70,23 @@ public final class Myriarchd {
         wanted(args).forEach(commandLine::addSubcommand);
         commandLine.setExecutionExceptionHandler((problem, command, _) -> {
             if (problem instanceof StartupException startup) {
-                command.getErr().println("myriarchd: " + startup.getMessage());
-                return 1;
+                return fail(command, String.valueOf(startup.getMessage()));
             }
             if (problem instanceof ConfigException wrong) {
                 String message = ConfigFiles.wrong(Optional.empty(), wrong).getMessage();
-                command.getErr().println("myriarchd: " + message);
-                return 1;
+                return fail(command, String.valueOf(message));
             }
             throw problem;
         });
         return commandLine;
+    }
+
+    private static int fail(CommandLine command, String message) {
+        command.getErr()
+                .println(
+                        JournalPriorities.OF_PROCESS.withPriority(
+                                Level.SEVERE, "myriarchd: " + message));
+        return 1;
     }
 
     /** Reading the options of a command takes time, so only the one that is named is wired. */

@@ -49,7 +49,9 @@ public final class FatalErrorHandler implements Thread.UncaughtExceptionHandler 
     }
 
     private static byte[] line(String text) {
-        return ("myriarchd: " + text + "\n").getBytes(StandardCharsets.UTF_8);
+        return JournalPriorities.OF_PROCESS
+                .withPriority(java.util.logging.Level.SEVERE, "myriarchd: " + text + "\n")
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     private void end(byte[] line) {

@@ -27,7 +27,7 @@ public final class LogSetup {
             ROOT.removeHandler(handler);
         }
         Handler handler = new ConsoleHandler();
-        handler.setFormatter(formatter);
+        handler.setFormatter(withPriority(formatter));
         handler.setLevel(Level.ALL);
         if (level.intValue() > Level.FINE.intValue()) {
             handler.setFilter(new OutageLogFilter());
@@ -86,9 +86,14 @@ public final class LogSetup {
     /** From now on the lines for programs name this replica. */
     public static void name(String replica) {
         for (Handler handler : ROOT.getHandlers()) {
-            if (handler.getFormatter() instanceof JsonLogFormatter) {
-                handler.setFormatter(new JsonLogFormatter(Optional.of(replica)));
+            if (handler.getFormatter() instanceof JournalPriorities.PriorityFormatter current
+                    && current.entries() instanceof JsonLogFormatter) {
+                handler.setFormatter(withPriority(new JsonLogFormatter(Optional.of(replica))));
             }
         }
+    }
+
+    private static Formatter withPriority(Formatter formatter) {
+        return new JournalPriorities.PriorityFormatter(JournalPriorities.OF_PROCESS, formatter);
     }
 }
