@@ -67,7 +67,7 @@ install_server() {
   # Git is the sandbox's, so this block runs outside of the machine.
   edit=$mirrored_version follow own-server.md 2 env "PATH=$work/server/opt/myriarch/bin:$PATH" "GIT_SSL_CAINFO=$work/ca.crt" \
     GIT_{AUTHOR,COMMITTER}_NAME=check GIT_{AUTHOR,COMMITTER}_EMAIL=check@example.com
-  edit=$other_port follow own-server.md 4 on_server
+  edit="$other_port; s| --url | --skip-release-check&|" follow own-server.md 4 on_server
   edit='/^apt /d' follow own-server.md 1 on_server >first-start.log
   await_ready
   sign_in https://myriarch.example.com:8443 "{\"username\": \"admin\", \"password\": \"$(tail -1 first-start.log)\"}"

@@ -35,6 +35,11 @@ record InstallationRecorder(Release release, Build build, Path work) {
                     --git-username myriarch --git-token-file git-token --git-ca-file git-ca.pem --dir etc
                     """
                             .formatted(ListenPorts.next(), ListenPorts.next(), git.url());
+            // A release with this option would call GitHub.
+            String skip = "--skip-release-check";
+            if (build.run(work, ServerProcess.MAIN, "init", "--help").toString().contains(skip)) {
+                arguments += skip;
+            }
             List<String> _ =
                     build.run(work, ServerProcess.MAIN, arguments.strip().split("\\s", -1));
         }

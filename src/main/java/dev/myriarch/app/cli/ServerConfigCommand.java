@@ -1,21 +1,14 @@
 package dev.myriarch.app.cli;
 
+import dev.myriarch.app.setup.SettingsCheck;
 import dev.myriarch.app.observe.TextLogFormatter;
-import dev.myriarch.app.serverconfig.Config;
 import dev.myriarch.app.serverconfig.ConfigLoader;
 import dev.myriarch.app.serverconfig.Mode;
-import dev.myriarch.app.settings.BootstrapSecrets;
 import dev.myriarch.app.settings.ConfigFiles;
-import dev.myriarch.app.settings.ServerFileChecks;
-import dev.myriarch.app.settings.SettingWarnings;
 import dev.myriarch.lib.settings.ConfigException;
-import dev.myriarch.lib.settings.FileChecks;
-import dev.myriarch.lib.settings.Problem;
-import dev.myriarch.lib.settings.SettingsYaml;
 import dev.myriarch.lib.yaml.CanonicalYaml;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -60,6 +53,13 @@ public final class ServerConfigCommand {
                                 + " secrets.")
         private boolean skipFiles;
 
+        @Option(
+                names = "--current-user",
+                description =
+                        "Reads the files as you. By default, the settings of myriarchd.service are"
+                                + " checked with that service's user, secrets and variables.")
+        private boolean currentUser;
+
         @Option(names = "--files", description = "Deprecated: files are checked by default.")
         private boolean files;
 
@@ -78,13 +78,14 @@ public final class ServerConfigCommand {
                         .getOut()
                         .println("WARNING: --files is deprecated; files are checked by default");
             }
-            try {
-                ConfigFiles.warnings(file)
-                        .forEach(each -> commandLine.getOut().println(line("WARNING", each)));
-                warnings(file).forEach(each -> commandLine.getOut().println(line("WARNING", each)));
-                check(file);
-            } catch (ConfigException e) {
-                e.problems().forEach(each -> commandLine.getErr().println(line("ERROR", each)));
+            SettingsCheck check = new SettingsCheck(System.getenv());
+            SettingsCheck.Report report =
+                    skipFiles || currentUser
+                            ? check.asCurrentUser(file, !skipFiles)
+                            : check.asServer(file);
+            report.warnings().forEach(each -> commandLine.getOut().println(line("WARNING", each)));
+            report.errors().forEach(each -> commandLine.getErr().println(line("ERROR", each)));
+            if (!report.errors().isEmpty()) {
                 return 1;
             }
             String name = file.map(Path::toString).orElse("what the variables say");
@@ -92,28 +93,8 @@ public final class ServerConfigCommand {
             return 0;
         }
 
-        private List<Problem> warnings(Optional<Path> file) {
-            return SettingWarnings.of(settings(file), loader().secrets(file), !skipFiles);
-        }
-
-        private static Config settings(Optional<Path> file) {
-            return file.map(loader()::load).orElseGet(loader()::load);
-        }
-
-        private static String line(String kind, Problem problem) {
+        private static String line(String kind, String problem) {
             return TextLogFormatter.oneLine(kind + ": " + problem);
-        }
-
-        private void check(Optional<Path> file) {
-            Config settings = settings(file);
-            FileChecks checks = new FileChecks();
-            if (!skipFiles) {
-                loader().readFiles(file.map(SettingsYaml::read).orElse(""), checks);
-                ServerFileChecks.load(settings, checks);
-            } else if (settings.database().dsnFile().isEmpty()) {
-                checks.load("database.dsn", () -> BootstrapSecrets.database(settings.database()));
-            }
-            checks.throwIfAny();
         }
     }
 

@@ -119,8 +119,7 @@ final class SettingsDatabase {
      * restore.
      */
     private static DatabaseConfig withStoredDsn(DatabaseConfig database, Path settings) {
-        SettingsDirectory directory =
-                SettingsDirectory.at(settings.toAbsolutePath().resolveSibling("."));
+        SettingsDirectory directory = SettingsDirectory.of(settings);
         Optional<SecretFile> dsnFile =
                 database.dsnFile()
                         .map(named ->

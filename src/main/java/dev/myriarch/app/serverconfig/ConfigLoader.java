@@ -57,14 +57,18 @@ public final class ConfigLoader {
 
     /** Where the secrets of the settings are. */
     public SecretLocations secrets(Optional<Path> file) {
-        return decode(file.map(SettingsYaml::read).orElse("")).decoding().secrets();
+        return secrets(file.map(SettingsYaml::read).orElse(""));
     }
 
-    /** Reads every file that the text names, and returns where its secrets are. */
-    public SecretLocations readFiles(String yaml, FileChecks checks) {
+    /** The same for the text of a file. */
+    public SecretLocations secrets(String yaml) {
+        return decode(yaml).decoding().secrets();
+    }
+
+    /** Reads every file that the text names. */
+    public void readFiles(String yaml, FileChecks checks) {
         Decoding decoding = decode(yaml).decoding();
         checks.read(List.copyOf(decoding.files()), decoding.secrets());
-        return decoding.secrets();
     }
 
     /**

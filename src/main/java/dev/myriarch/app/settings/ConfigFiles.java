@@ -90,7 +90,7 @@ public final class ConfigFiles {
     /**
      * One warning for each deprecated setting or variable and each ambiguous value, in any mode.
      */
-    public static List<Problem> warnings(Optional<Path> file) {
+    private static List<Problem> warnings(Optional<Path> file) {
         return Stream.concat(
                         new ConfigLoader(Mode.PRODUCTION, System.getenv())
                                 .deprecations(file).stream(),

@@ -207,7 +207,7 @@ public final class SettingsResolver {
                 BootstrapSecrets.webhook(gitops.webhook()));
     }
 
-    private ServerSettings.Releases releases() {
+    public ServerSettings.Releases releases() {
         ReleasesConfig releases = config.releases();
         ReleasesConfig.Source source = releases.source();
         return new ServerSettings.Releases(

@@ -72,7 +72,8 @@ final class AddressSetup {
         if (main.port() == addresses.metrics().port()) {
             throw new StartupException("metrics need a port of their own: change --metrics-port");
         }
-        requireFree(main, "--url or --listen");
+        // Only a user of --listen is asked for that address.
+        requireFree(main, dialog.isInteractive() && listen == null ? "--url" : "--url or --listen");
         requireFree(addresses.metrics(), "--metrics-port");
         dialog.passed("ports %d and %s are free".formatted(main.port(), port));
         try {

@@ -1,5 +1,7 @@
 package dev.myriarch.app.setup;
 
+import java.util.Optional;
+import dev.myriarch.lib.http.tls.DefaultCas;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.http.tls.CaBundle;
@@ -48,11 +50,16 @@ final class CertificateSetup {
         return certificateFile != null || keyFile != null || caFile != null;
     }
 
-    /** Returns the files to write. */
-    Map<SetupFile, Secret> run(
-            SetupDialog dialog, SettingsDirectory directory, String host, Instant now) {
+    /**
+     * @param files to write
+     * @param renewal instructions for a copied certificate
+     */
+    record Result(Map<SetupFile, Secret> files, Optional<String> renewal) {}
+
+    Result run(SetupDialog dialog, SettingsDirectory directory, String host, Instant now) {
         Map<SetupFile, Secret> files = new EnumMap<>(SetupFile.class);
         CertifiedKey server;
+        Optional<String> renewal = Optional.empty();
         if (dialog.confirm(
                 "Create a private CA and a certificate?",
                 privateCa,
@@ -77,17 +84,21 @@ final class CertificateSetup {
             files.put(SetupFile.CA_KEY, ServerCertificates.keyPem(ca.identity()));
             files.put(SetupFile.CA, requireIssuer(new CaBundle(ca.identity().chain()), server));
         } else {
-            server =
-                    ServerCertificates.read(
-                            Path.of(
-                                    dialog.required(
-                                            "Certificate file",
-                                            certificateFile,
-                                            "",
-                                            "pass --cert-file")),
-                            Path.of(dialog.required("Key file", keyFile, "", "pass --key-file")));
+            Path certificate =
+                    dialog.path(
+                            dialog.required(
+                                    "Certificate file", certificateFile, "", "pass --cert-file"));
+            Path key = dialog.path(dialog.required("Key file", keyFile, "", "pass --key-file"));
+            server = ServerCertificates.read(certificate, key);
+            renewal =
+                    Optional.of(
+                            RenewalInstructions.of(
+                                    directory,
+                                    certificate.toAbsolutePath().normalize(),
+                                    key.toAbsolutePath().normalize()));
             ServerCertificates.requireValidFor(host, server.certificate(), now);
-            if (caFile != null || !ServerCertificates.publicCas().verifies(server.chain())) {
+            // Not the system's CAs: a host may lack a private one that this machine trusts.
+            if (caFile != null || !DefaultCas.ofJava().verifies(server.chain())) {
                 files.put(SetupFile.CA, requireIssuer(askForCa(dialog), server));
             }
         }
@@ -97,12 +108,12 @@ final class CertificateSetup {
         dialog.passed(
                 "the certificate is valid for %s until %s"
                         .formatted(host, ServerCertificates.expiry(server.certificate())));
-        return files;
+        return new Result(files, renewal);
     }
 
     private CaBundle askForCa(SetupDialog dialog) {
         Path file =
-                Path.of(
+                dialog.path(
                         dialog.required(
                                 "Certificate file of its private CA",
                                 caFile,

@@ -27,11 +27,7 @@ final class DatabaseProbe {
     static void check(DatabaseUrl url, SettingsDirectory directory, SetupDialog dialog) {
         ProductionServer.requireSessions(url);
         Facts facts = facts(url);
-        if (facts.version() < MIN_VERSION) {
-            throw new StartupException(
-                    "PostgreSQL %d is too old: use %d or newer"
-                            .formatted(facts.version(), MIN_VERSION));
-        }
+        requireVersion(facts.version());
         if (facts.isReadOnly()) {
             throw new StartupException(url + " is read-only: connect to the primary");
         }
@@ -51,6 +47,13 @@ final class DatabaseProbe {
             throw new StartupException(
                     "%s has the tables of another server: copy that server's settings and secrets instead; see docs/reference/myriarchd.md#run-init-again"
                             .formatted(url));
+        }
+    }
+
+    static void requireVersion(int version) {
+        if (version < MIN_VERSION) {
+            throw new StartupException(
+                    "PostgreSQL %d is too old: use %d or newer".formatted(version, MIN_VERSION));
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.myriarch.app.setup;
 
+import java.util.List;
+import java.util.stream.Stream;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.output.ControlCharacters;
@@ -19,12 +21,16 @@ record InitialSettings(SettingsDirectory directory, Set<SetupFile> files) {
     /**
      * @param installers directory with the hosts' installers, or empty
      */
-    String all(AddressSetup.Addresses addresses, RepositorySetup.Remote remote, String installers) {
+    String all(
+            AddressSetup.Addresses addresses,
+            RepositorySetup.Remote remote,
+            ReleaseSetup.Source source,
+            String installers) {
         return server(addresses)
                 + repository(remote)
-                + section(
-                        "artifacts",
-                        value("dir", directory.isForUnit() ? "/var/lib/myriarch/artifacts" : ""))
+                + outbound(remote, source.networks())
+                + releases(source)
+                + artifacts(source)
                 + section("install", value("bundleDir", installers) + file("caFile", SetupFile.CA))
                 + hosts();
     }
@@ -59,10 +65,6 @@ record InitialSettings(SettingsDirectory directory, Set<SetupFile> files) {
                         path(SetupFile.API_TOKEN));
     }
 
-    /**
-     * The sections {@code gitops} and {@code outbound}. An empty list of networks is written too:
-     * it overrides the development defaults in {@link RepositoryProbe}.
-     */
     String repository(RepositorySetup.Remote remote) {
         String auth =
                 value("username", remote.username())
@@ -70,17 +72,42 @@ record InitialSettings(SettingsDirectory directory, Set<SetupFile> files) {
                         + file("caFile", SetupFile.GIT_CA)
                         + file("sshKeyFile", SetupFile.GIT_SSH_KEY)
                         + file("knownHostsFile", SetupFile.GIT_KNOWN_HOSTS);
+        return section(
+                "gitops",
+                value("repoUrl", remote.url())
+                        + value("branch", remote.branch())
+                        + value("path", remote.path())
+                        + section("auth", auth));
+    }
+
+    /** An empty list of networks is written too: it overrides the probes' development defaults. */
+    String outbound(RepositorySetup.Remote remote, List<String> moreNetworks) {
         String networks =
-                remote.networks().stream()
+                Stream.concat(remote.networks().stream(), moreNetworks.stream())
                         .map(InitialSettings::quote)
                         .collect(Collectors.joining(", ", "allowedCidrs: [", "]\n"));
         return section(
-                        "gitops",
-                        value("repoUrl", remote.url())
-                                + value("branch", remote.branch())
-                                + value("path", remote.path())
-                                + section("auth", auth))
-                + section("outbound", networks + value("proxyUrl", remote.proxy()));
+                "outbound",
+                networks + value("proxyUrl", remote.proxy()) + file("caFile", SetupFile.MIRROR_CA));
+    }
+
+    /** With {@link #artifacts}, the settings that {@code myrctl mirror} prints. */
+    static String releases(ReleaseSetup.Source source) {
+        String url = inMirror(source, "/github");
+        return section("releases", value("githubApiUrl", url) + value("rawBaseUrl", url));
+    }
+
+    private String artifacts(ReleaseSetup.Source source) {
+        return section(
+                "artifacts",
+                value("dir", directory.isForUnit() ? "/var/lib/myriarch/artifacts" : "")
+                        + value("sourceBaseUrl", inMirror(source, "/collectors"))
+                        + (source.mirror().startsWith("http:") ? "allowInsecureSource: true\n" : "")
+                        + section("verify", file("trustedRootFile", SetupFile.SIGSTORE_ROOT)));
+    }
+
+    private static String inMirror(ReleaseSetup.Source source, String path) {
+        return source.mirror().isEmpty() ? "" : source.mirror() + path;
     }
 
     private String hosts() {

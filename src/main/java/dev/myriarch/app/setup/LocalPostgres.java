@@ -25,12 +25,13 @@ import picocli.CommandLine.Option;
 final class LocalPostgres {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int MAX_OUTPUT_BYTES = 2000;
-    private static final Pattern STATE = Pattern.compile("(?m)^(\\d+)\\|([tf])\\|([tf])$");
+    private static final Pattern STATE = Pattern.compile("(?m)^(\\d+)\\|([tf])\\|([tf])\\|(\\d+)$");
     private static final String SELECT_STATE =
             """
             SELECT current_setting('port'),
                    EXISTS (SELECT FROM pg_roles WHERE rolname = 'myriarch'),
-                   EXISTS (SELECT FROM pg_database WHERE datname = 'myriarch');
+                   EXISTS (SELECT FROM pg_database WHERE datname = 'myriarch'),
+                   current_setting('server_version_num')::int / 10000;
             """;
 
     @Option(
@@ -53,6 +54,8 @@ final class LocalPostgres {
         if (!state.find()) {
             throw new StartupException("psql gave an unexpected answer: use --dsn-file");
         }
+        // Before anything is created: a stored connection string would conflict with the next one.
+        DatabaseProbe.requireVersion(Integer.parseInt(state.group(4)));
         boolean hasRole = state.group(2).equals("t");
         boolean hasDatabase = state.group(3).equals("t");
         boolean isResumed = directory.has(SetupFile.DSN);

@@ -1,5 +1,6 @@
 package dev.myriarch.app.setup;
 
+import picocli.CommandLine;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.lib.http.tls.CertifiedKey;
 import dev.myriarch.lib.http.tls.TlsFileException;
@@ -15,10 +16,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Renews the certificate of a {@link PrivateCa}. The key stays, so only one file changes. */
+/** Renews the certificate of a {@link PrivateCa}, or runs a {@link CertificateReplacement}. */
 @Command(
         name = "renew-certificate",
-        description = "Renews the server's certificate with the private CA that init created.",
+        description =
+                "Renews the server's certificate with the private CA that init created, or checks and installs one that your CA has renewed.",
         mixinStandardHelpOptions = true)
 public final class RenewCertificateCommand implements Callable<Integer> {
     @Option(
@@ -27,14 +29,34 @@ public final class RenewCertificateCommand implements Callable<Integer> {
             description = "Directory that init wrote (default: /etc/myriarch).")
     private Path root = SettingsDirectory.OF_UNIT;
 
+    @Option(
+            names = "--cert-file",
+            paramLabel = "FILE",
+            description = "Your renewed certificate, with its intermediates.")
+    private @Nullable Path certificateFile;
+
+    @Option(names = "--key-file", paramLabel = "FILE", description = "Its private key.")
+    private @Nullable Path keyFile;
+
     @Spec private @Nullable CommandSpec spec;
 
     @Override
     public Integer call() {
+        CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
+        if ((certificateFile == null) != (keyFile == null)) {
+            throw new CommandLine.ParameterException(
+                    commandLine, "pass both --cert-file and --key-file");
+        }
+        SettingsDirectory directory = SettingsDirectory.at(root);
         try {
-            X509Certificate renewed = renew(SettingsDirectory.at(root), Instant.now());
-            Objects.requireNonNull(spec)
-                    .commandLine()
+            X509Certificate renewed =
+                    certificateFile == null || keyFile == null
+                            ? renew(directory, Instant.now())
+                            : CertificateReplacement.install(
+                                    directory,
+                                    ServerCertificates.read(certificateFile, keyFile),
+                                    Instant.now());
+            commandLine
                     .getOut()
                     .printf(
                             "renewed until %s; to use it, run: systemctl restart myriarchd%n",
@@ -45,10 +67,11 @@ public final class RenewCertificateCommand implements Callable<Integer> {
         }
     }
 
+    /** The key stays, so only one file changes. */
     private static X509Certificate renew(SettingsDirectory directory, Instant now) {
         if (!directory.has(SetupFile.CA_KEY)) {
             throw new StartupException(
-                    "%s does not exist: put it back, or renew the certificate with the CA that issued it"
+                    "%s does not exist: put it back, or renew the certificate with the CA that issued it, and pass --cert-file and --key-file"
                             .formatted(directory.path(SetupFile.CA_KEY)));
         }
         CertifiedKey ca =
@@ -64,7 +87,7 @@ public final class RenewCertificateCommand implements Callable<Integer> {
                 || !old.getIssuerX500Principal()
                         .equals(ca.certificate().getSubjectX500Principal())) {
             throw new StartupException(
-                    "init did not create the server's certificate: renew it with the CA that issued it");
+                    "init did not create the server's certificate: renew it with the CA that issued it, and pass --cert-file and --key-file");
         }
         Instant caEnd = ca.certificate().getNotAfter().toInstant();
         if (!caEnd.isAfter(now) || !caEnd.isAfter(old.getNotAfter().toInstant())) {

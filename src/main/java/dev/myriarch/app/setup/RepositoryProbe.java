@@ -1,5 +1,6 @@
 package dev.myriarch.app.setup;
 
+import java.util.List;
 import dev.myriarch.app.module.RepositorySources;
 import dev.myriarch.app.serverconfig.Config;
 import dev.myriarch.app.serverconfig.ConfigLoader;
@@ -10,21 +11,14 @@ import dev.myriarch.fleet.gitops.git.GitSettings;
 import dev.myriarch.fleet.gitops.git.GitSource;
 import dev.myriarch.fleet.gitops.sync.RepositorySource;
 import dev.myriarch.lib.outbound.Outbound;
-import dev.myriarch.lib.outbound.OutboundException;
 import dev.myriarch.lib.settings.ConfigException;
-import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
-import java.time.Duration;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Reads a repository with the server's own rules for settings, Git client and address policy. */
 final class RepositoryProbe {
-    private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(10);
     private static final Pattern SETTING =
             Pattern.compile("\\b(gitops|outbound)\\.[A-Za-z.]*[A-Za-z]");
 
@@ -43,34 +37,20 @@ final class RepositoryProbe {
                     "outbound.allowedCidrs", "--allow-cidr",
                     "outbound.proxyUrl", "--proxy");
 
-    /** For each setting, the question in which a user on a terminal can correct it. */
-    private static final Map<String, String> QUESTIONS =
-            Map.of(
-                    "gitops.repoUrl", "\"Git repository\"",
-                    "gitops.branch", "\"Branch\"",
-                    "gitops.path", "\"Directory in the repository\"",
-                    "gitops.auth", "\"Read-only token\"",
-                    "gitops.auth.tokenFile",
-                            "\"Read-only token\" (some Git servers also need \"User of the token\")",
-                    "gitops.auth.sshKeyFile", "\"File with a read-only deploy key\"",
-                    "gitops.auth.knownHostsFile", "\"known_hosts file\"",
-                    "outbound.caFile", "\"Certificate file of the Git server's private CA\"");
-
     private final SetupDialog dialog;
     private final Config config;
 
     RepositoryProbe(
             RepositorySetup.Remote remote, SettingsDirectory directory, SetupDialog dialog) {
         this.dialog = dialog;
+        InitialSettings initial = new InitialSettings(directory, remote.files().keySet());
         try {
             // The production mode would require all other sections too.
             config =
                     new ConfigLoader(Mode.DEVELOPMENT, Map.of())
-                            .load(
-                                    new InitialSettings(directory, remote.files().keySet())
-                                            .repository(remote));
+                            .load(initial.repository(remote) + initial.outbound(remote, List.of()));
         } catch (ConfigException e) {
-            throw new StartupException(inUsersTerms(SetupDialog.describe(e), dialog), e);
+            throw new StartupException(inUsersTerms(SetupDialog.describe(e)), e);
         }
     }
 
@@ -81,26 +61,7 @@ final class RepositoryProbe {
                 url.matches("\\w+://.*")
                         ? URI.create(url).getHost()
                         : url.substring(url.indexOf('@') + 1, url.indexOf(':'));
-        try {
-            outbound().address(host, LOOKUP_TIMEOUT);
-            return "";
-        } catch (OutboundException e) {
-            // The fetch reports other failures, unless a proxy resolves the name.
-            return e.kind() == OutboundException.Kind.REFUSED ? networks(host) : "";
-        }
-    }
-
-    private static String networks(String host) {
-        try {
-            return Arrays.stream(InetAddress.getAllByName(host))
-                    .map(address ->
-                            address.getHostAddress()
-                                    + "/"
-                                    + address.getAddress().length * Byte.SIZE)
-                    .collect(Collectors.joining(","));
-        } catch (UnknownHostException e) {
-            throw new StartupException("unknown host " + host, e);
-        }
+        return BlockedNetworks.of(host, outbound());
     }
 
     /** Missing access is an error. Missing content is a warning, because a push repairs it. */
@@ -111,7 +72,7 @@ final class RepositoryProbe {
         try (GitSource source = new GitSource(settings, outbound())) {
             Optional<String> problem = source.accessProblem();
             if (problem.isPresent()) {
-                throw new StartupException(inUsersTerms(problem.get(), dialog));
+                throw new StartupException(inUsersTerms(problem.get()));
             }
             dialog.passed("the server has access to " + settings.url());
             if (source.fetch(Optional.empty())
@@ -125,12 +86,8 @@ final class RepositoryProbe {
         return new Outbound(new SettingsResolver(config).outbound());
     }
 
-    private static String inUsersTerms(String message, SetupDialog dialog) {
-        return rename(dialog.isInteractive() ? rename(message, QUESTIONS) : message, OPTIONS);
-    }
-
-    private static String rename(String message, Map<String, String> names) {
+    private static String inUsersTerms(String message) {
         return SETTING.matcher(message)
-                .replaceAll(name -> names.getOrDefault(name.group(), name.group()));
+                .replaceAll(name -> OPTIONS.getOrDefault(name.group(), name.group()));
     }
 }

@@ -46,7 +46,7 @@ final class RepositorySetup {
     @Option(
             names = "--git-ca-file",
             paramLabel = "FILE",
-            description = "The Git server's CA, unless it is public.")
+            description = "The Git server's CA, unless this machine trusts it.")
     private @Nullable String caFile;
 
     @Option(
@@ -134,30 +134,25 @@ final class RepositorySetup {
                         "Read-only token, if the repository needs one",
                         "--git-token-file",
                         tokenFile);
-        Optional<String> user =
-                dialog.isRetry()
-                        ? dialog.optional("User of the token", username)
-                        : Optional.ofNullable(username);
+        Optional<String> user = dialog.optionalOnRetry("User of the token", username);
         Optional<String> ca =
-                dialog.isRetry()
-                        ? dialog.optional("Certificate file of the Git server's private CA", caFile)
-                        : Optional.ofNullable(caFile);
+                dialog.optionalOnRetry("Certificate file of the Git server's private CA", caFile);
         return new GitSettings.Access(
                 user.orElse(""),
                 token.map(secret -> () -> secret),
                 Optional.empty(),
                 Optional.empty(),
-                ca.map(Path::of));
+                ca.map(dialog::path));
     }
 
     private GitSettings.Access sshAccess(SetupDialog dialog) {
         String missing = "ssh needs --git-ssh-key-file and --git-known-hosts-file";
         Path key =
-                Path.of(
+                dialog.path(
                         dialog.required(
                                 "File with a read-only deploy key", sshKeyFile, "", missing));
         Path hosts =
-                Path.of(
+                dialog.path(
                         dialog.required(
                                 "known_hosts file with the Git server's key",
                                 knownHostsFile,

@@ -10,7 +10,6 @@ import dev.myriarch.lib.http.tls.PemFile;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -19,8 +18,6 @@ import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.util.IPAddress;
 
@@ -34,12 +31,20 @@ final class ServerCertificates {
     }
 
     static void requireValidFor(String host, X509Certificate certificate, Instant now) {
+        requireName(host, certificate);
+        requireCurrent(certificate, now);
+    }
+
+    static void requireName(String host, X509Certificate certificate) {
         List<String> names = names(certificate);
         if (names.stream().noneMatch(name -> matches(name, host))) {
             throw new StartupException(
                     "it is not valid for %s, because its subject alternative names are %s: use another certificate or URL"
                             .formatted(host, names));
         }
+    }
+
+    static void requireCurrent(X509Certificate certificate, Instant now) {
         Instant start = certificate.getNotBefore().toInstant();
         Instant end = certificate.getNotAfter().toInstant();
         if (now.isBefore(start) || now.isAfter(end)) {
@@ -79,20 +84,6 @@ final class ServerCertificates {
         int dot = host.indexOf('.');
         return name.equalsIgnoreCase(host)
                 || (dot > 0 && name.equalsIgnoreCase("*" + host.substring(dot)));
-    }
-
-    /** The CAs that come with Java. */
-    static CaBundle publicCas() {
-        try {
-            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-            factory.init((KeyStore) null);
-            return new CaBundle(
-                    List.of(
-                            ((X509TrustManager) factory.getTrustManagers()[0])
-                                    .getAcceptedIssuers()));
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("this Java platform has no TLS", impossible);
-        }
     }
 
     static LocalDate expiry(X509Certificate certificate) {

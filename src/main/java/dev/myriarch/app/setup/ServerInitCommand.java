@@ -19,8 +19,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "init",
         description = {
-            "Sets up a production server: tests its URL, certificate, repository and database, and writes its settings and secrets. It overwrites no file.",
-            "On a terminal it asks, unless the options name all four."
+            "Sets up a production server: tests its URL, certificate, repository, source of releases and database, and writes its settings and secrets. It overwrites no file.",
+            "On a terminal it asks, unless the options name the URL, certificate, repository and database."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false,

@@ -1,17 +1,11 @@
 package dev.myriarch.app.setup;
 
-import dev.myriarch.app.serverconfig.Config;
-import dev.myriarch.app.serverconfig.ConfigLoader;
-import dev.myriarch.app.serverconfig.Mode;
-import dev.myriarch.app.settings.ServerFileChecks;
-import dev.myriarch.app.settings.SettingWarnings;
+import java.util.ArrayList;
+import dev.myriarch.app.observe.TextLogFormatter;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.delivery.hostsecret.SecretReading;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.SecretText;
-import dev.myriarch.lib.settings.FileChecks;
-import dev.myriarch.lib.settings.SecretLocations;
-import dev.myriarch.lib.settings.SettingsYaml;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -30,9 +24,13 @@ import picocli.CommandLine.Option;
 final class ServerSetup {
     private static final Path PACKAGED_INSTALLERS = Path.of("/opt/myriarch/share/installers");
 
+    /** Ignores this shell's variables, which the service does not have. */
+    private static final SettingsCheck CHECK = new SettingsCheck(Map.of());
+
     @Mixin private AddressSetup address = new AddressSetup();
     @Mixin private CertificateSetup certificate = new CertificateSetup();
     @Mixin private RepositorySetup repository = new RepositorySetup();
+    @Mixin private ReleaseSetup releases = new ReleaseSetup(Map.of());
     @Mixin private DatabaseSetup database = new DatabaseSetup();
 
     @Option(
@@ -53,6 +51,9 @@ final class ServerSetup {
         if (certificate.hasConflict()) {
             return Optional.of("use either --private-ca or your own certificate, not both");
         }
+        if (releases.hasConflict()) {
+            return Optional.of("--mirror-ca-file needs --mirror");
+        }
         return database.hasConflict()
                 ? Optional.of("use either --create-database or --dsn-file, not both")
                 : Optional.empty();
@@ -64,30 +65,38 @@ final class ServerSetup {
         if (directory.has(SetupFile.SETTINGS)) {
             dialog.print(file + " exists, so init applies no option and changes nothing.");
             directory.requireReadableByService(SetupFile.SETTINGS);
-            check(SettingsYaml.read(file), directory, dialog);
-            dialog.passed("the settings, secrets and certificates can be loaded");
+            check(file, dialog);
             return;
         }
+        if (directory.isForUnit() && SystemdControl.isRunning()) {
+            SystemdControl.systemctl("--version").ifPresent(SystemdControl::requireSupported);
+        }
         AddressSetup.Addresses addresses = dialog.step("URL", () -> address.run(dialog));
-        Map<SetupFile, Secret> files = new EnumMap<>(SetupFile.class);
-        files.putAll(
+        CertificateSetup.Result tls =
                 dialog.step(
                         "certificate",
-                        () -> certificate.run(dialog, directory, addresses.host(), now)));
+                        () -> certificate.run(dialog, directory, addresses.host(), now));
+        Map<SetupFile, Secret> files = new EnumMap<>(tls.files());
         RepositorySetup.Remote remote =
                 dialog.step("repository", () -> repository.run(dialog, directory));
         files.putAll(remote.files());
+        ReleaseSetup.Source source =
+                dialog.step("releases", () -> releases.run(dialog, directory, remote));
+        files.putAll(source.files());
         files.putAll(dialog.step("backend", () -> gatewayToken(dialog, directory)));
         files.putAll(dialog.step("database", () -> database.run(dialog, directory)));
         files.putAll(GeneratedSecrets.missingIn(directory));
 
         String settings =
                 new InitialSettings(directory, files.keySet())
-                        .all(addresses, remote, installers(dialog));
+                        .all(addresses, remote, source, installers(dialog));
         directory.create(files);
-        check(settings, directory, dialog);
+        // The check below prints the warnings.
+        CHECK.load(directory.withStoredPaths(settings), true, new ArrayList<>());
         directory.create(Map.of(SetupFile.SETTINGS, new Secret(settings)));
         dialog.passed("wrote %s and its secrets".formatted(file));
+        check(file, dialog);
+        tls.renewal().ifPresent(dialog::print);
         dialog.print(
                 SignInInstructions.of(directory, addresses.url(), files.containsKey(SetupFile.CA)));
     }
@@ -122,16 +131,16 @@ final class ServerSetup {
         return "";
     }
 
-    /** Ignores this shell's variables, which the service does not have. */
-    private static void check(String settings, SettingsDirectory directory, SetupDialog dialog) {
-        ConfigLoader loader = new ConfigLoader(Mode.PRODUCTION, Map.of());
-        String stored = directory.withStoredPaths(settings);
-        Config config = loader.load(stored);
-        FileChecks checks = new FileChecks();
-        SecretLocations secrets = loader.readFiles(stored, checks);
-        ServerFileChecks.load(config, checks);
-        checks.throwIfAny();
-        SettingWarnings.of(config, secrets, true)
-                .forEach(warning -> dialog.warn(warning.toString()));
+    private static void check(Path file, SetupDialog dialog) {
+        SettingsCheck.Report report = CHECK.asServer(Optional.of(file));
+        report.warnings().forEach(dialog::warn);
+        if (!report.errors().isEmpty()) {
+            throw new StartupException(
+                    "the settings are wrong: "
+                            + TextLogFormatter.oneLine(String.join("; ", report.errors())));
+        }
+        dialog.passed(
+                "the settings, secrets and certificates can be loaded"
+                        + (report.isAsService() ? " by the service" : ""));
     }
 }

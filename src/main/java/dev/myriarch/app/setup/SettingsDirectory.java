@@ -24,12 +24,23 @@ import java.util.TreeMap;
 public record SettingsDirectory(Path root, boolean isForUnit) {
     static final Path OF_UNIT = Path.of("/etc/myriarch");
 
+    static final String CREDENTIALS_DIRECTORY = "/run/credentials/myriarchd.service";
+
     private static final String SECRETS = "secrets/";
-    private static final String CREDENTIALS = "/run/credentials/myriarchd.service/secrets_";
+    private static final String CREDENTIALS = CREDENTIALS_DIRECTORY + "/secrets_";
 
     public static SettingsDirectory at(Path directory) {
         Path root = directory.toAbsolutePath().normalize();
         return new SettingsDirectory(root, root.equals(OF_UNIT));
+    }
+
+    /** The directory of a settings file. */
+    public static SettingsDirectory of(Path settings) {
+        return at(settings.toAbsolutePath().resolveSibling("."));
+    }
+
+    Path secrets() {
+        return root.resolve(SECRETS);
     }
 
     Path path(SetupFile file) {
@@ -107,6 +118,7 @@ public record SettingsDirectory(Path root, boolean isForUnit) {
                 });
     }
 
+    /** Replaces a link itself, not its target. */
     void replace(SetupFile file, Secret content) {
         write(file, content, true);
     }
@@ -115,7 +127,7 @@ public record SettingsDirectory(Path root, boolean isForUnit) {
     private void write(SetupFile file, Secret content, boolean replace) {
         try {
             createDirectory(root, "rwxr-xr-x");
-            createDirectory(root.resolve(SECRETS), "rwx------");
+            createDirectory(secrets(), "rwx------");
             Path part =
                     Files.createTempFile(
                             Objects.requireNonNull(path(file).getParent()), "init", ".part");
@@ -130,7 +142,10 @@ public record SettingsDirectory(Path root, boolean isForUnit) {
                         PosixFilePermissions.fromString(
                                 file.isPublic() ? "rw-r--r--" : "rw-------"));
                 if (replace) {
-                    Files.setOwner(part, Files.getOwner(path(file)));
+                    Files.setOwner(
+                            part,
+                            Files.getOwner(
+                                    has(file) ? path(file) : secrets(), LinkOption.NOFOLLOW_LINKS));
                     Files.move(part, path(file), StandardCopyOption.ATOMIC_MOVE);
                 } else {
                     // Unlike a rename, a link fails if another process has just created the file.

@@ -1,5 +1,6 @@
 package dev.myriarch.app.setup;
 
+import java.util.regex.Pattern;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.SecretText;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /** Takes values from options or from the user, and prints results. Confined to one thread. */
 final class SetupDialog {
     private static final String NONE = "none";
+
+    /** A URL with a password, or with a token as its user. */
+    private static final Pattern CREDENTIALS = Pattern.compile("(?i)https?://.*@|://.*:.*@");
 
     private final Optional<Prompt> prompt;
     private final PrintWriter out;
@@ -62,7 +66,7 @@ final class SetupDialog {
                 if (prompt.isEmpty() || isInputClosed) {
                     throw new StartupException(message, e);
                 }
-                print("ERROR: " + message);
+                print("ERROR: " + QuestionNames.insteadOfOptions(message));
                 isRetry = true;
             }
         }
@@ -104,6 +108,9 @@ final class SetupDialog {
         if (prompt.isEmpty() || (option != null && !isRetry)) {
             return known;
         }
+        if (CREDENTIALS.matcher(known).find()) {
+            known = "";
+        }
         String typed = read(question + (known.isEmpty() ? "" : " [" + known + "]"), false);
         if (typed.isEmpty()) {
             return known;
@@ -112,8 +119,19 @@ final class SetupDialog {
         return typed;
     }
 
-    Optional<String> optional(String question, @Nullable String option) {
-        return Optional.of(text(question, option, NONE)).filter(value -> !value.equals(NONE));
+    /** For a value that few users need: asks only after the step has failed. */
+    Optional<String> optionalOnRetry(String question, @Nullable String option) {
+        return isRetry
+                ? Optional.of(text(question, option, NONE))
+                        .filter(value -> !value.equals(NONE) && !value.isEmpty())
+                : Optional.ofNullable(option);
+    }
+
+    /** Expands {@code ~/}, because no shell has seen an answer. */
+    Path path(String answer) {
+        return answer.startsWith("~/")
+                ? Path.of(System.getProperty("user.home"), answer.substring(2))
+                : Path.of(answer);
     }
 
     /** Chooses between two ways, each of which has an option. */

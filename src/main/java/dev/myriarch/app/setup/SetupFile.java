@@ -13,6 +13,9 @@ enum SetupFile {
     GIT_SSH_KEY("secrets/git-ssh-key", false),
     GIT_KNOWN_HOSTS("secrets/git-known-hosts", false),
     GIT_CA("git-ca.crt", true),
+    MIRROR_CA("mirror-ca.crt", true),
+    /** A host on the same machine owns the name trusted_root.json. */
+    SIGSTORE_ROOT("server-trusted-root.json", true),
     GATEWAY_TOKEN("secrets/gateway-token", false),
     HOST_SECRETS_KEY("secrets/host-secrets-key", false),
     API_TOKEN("secrets/api-token", false),

@@ -1,5 +1,6 @@
 package dev.myriarch.app.setup;
 
+import dev.myriarch.testing.SigningAuthority;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.app.cli.CommandRun;
@@ -94,6 +95,7 @@ final class ServerInitScenarioTest {
         options.put("--git-ca-file", input(COMPANY.pem()));
         options.put("--git-username", "myriarch");
         options.put("--allow-cidr", "127.0.0.1/32");
+        options.put("--skip-release-check", "true");
     }
 
     @Test
@@ -268,6 +270,74 @@ final class ServerInitScenarioTest {
     }
 
     @Test
+    void printedCommandInstallsOnlyARenewalThatHostsAccept() throws IOException {
+        options.remove("--private-ca");
+        useCertificate(COMPANY.issueFor("localhost"));
+        options.put("--ca-file", input(COMPANY.pem()));
+        assertThat(succeeds())
+                .contains("renew-certificate --cert-file " + options.get("--cert-file"));
+        Map<Path, String> before = files();
+
+        Path settings = etc().resolve("myriarch.yaml");
+        Files.writeString(settings, read("myriarch.yaml").replace(url, "https://fleet"));
+        assertThat(renew(COMPANY.issueFor("other")).err()).contains("not valid for fleet");
+        Files.writeString(settings, before.get(settings));
+        assertThat(renew(COMPANY.issueExpired("localhost")).err()).contains("valid only from");
+        assertThat(renew(TestCertificate.authority("Staging").issueFor("localhost")).err())
+                .contains("no chain to the server's CA");
+        assertThat(files()).isEqualTo(before);
+
+        Path original = Path.of(input("the original"));
+        Files.delete(etc().resolve("secrets/tls.crt"));
+        Files.createSymbolicLink(etc().resolve("secrets/tls.crt"), original);
+        TestCertificate renewed = COMPANY.issueFor("localhost");
+        assertThat(renew(renewed).code()).isZero();
+        assertThat(
+                        ServerCertificates.read(
+                                        etc().resolve("secrets/tls.crt"),
+                                        etc().resolve("secrets/tls.key"))
+                                .certificate())
+                .isEqualTo(renewed.certificate());
+        assertThat(mode(etc().resolve("secrets/tls.key"))).isEqualTo("rw-------");
+        assertThat(original).hasContent("the original");
+
+        Files.writeString(
+                etc().resolve("myriarch.yaml"),
+                read("myriarch.yaml").replace("secrets/tls.crt", "other.crt"));
+        assertThat(renew(renewed).err()).contains("the server would not use it");
+    }
+
+    private CommandRun renew(TestCertificate certificate) throws IOException {
+        return CommandRun.of(
+                "renew-certificate",
+                "--dir=" + etc(),
+                "--cert-file=" + input(certificate.pem()),
+                "--key-file=" + input(certificate.keyPem()));
+    }
+
+    @Test
+    void mirrorBecomesTheSourceOfReleasesAndFiles() throws Exception {
+        new SigningAuthority().writeRoot(folder.resolve("root.json"));
+        options.put("--mirror", "https://localhost/otel/");
+        options.put("--mirror-ca-file", input(COMPANY.pem()));
+        options.put("--trusted-root", folder.resolve("root.json").toString());
+
+        succeeds();
+
+        Config config =
+                new ConfigLoader(Mode.PRODUCTION, Map.of()).load(etc().resolve("myriarch.yaml"));
+        assertThat(config.artifacts().source().baseUrl())
+                .isEqualTo("https://localhost/otel/collectors");
+        assertThat(config.releases().source().githubApiUrl())
+                .isEqualTo("https://localhost/otel/github");
+        assertThat(config.releases().source().rawBaseUrl())
+                .isEqualTo("https://localhost/otel/github");
+        assertThat(config.outbound().caFile()).contains(etc().resolve("mirror-ca.crt"));
+        assertThat(mode(config.artifacts().verify().trustedRootFile().orElseThrow()))
+                .isEqualTo("rw-r--r--");
+    }
+
+    @Test
     void readsARepositoryOverSsh() throws IOException {
         try (SshServer ssh =
                 SshServer.start(
@@ -297,6 +367,7 @@ final class ServerInitScenarioTest {
                 .retainAll(
                         Set.of(
                                 "--listen",
+                                "--skip-release-check",
                                 "--metrics-port",
                                 "--postgres-socket-dir",
                                 "--postgres-port"));
@@ -327,6 +398,9 @@ final class ServerInitScenarioTest {
         assertThat(read("myriarch.yaml"))
                 .contains("/run/credentials/myriarchd.service/secrets_dsn")
                 .doesNotContain("/secrets/");
+        assertThat(CommandRun.of("config", "validate", "-c", etc() + "/myriarch.yaml").err())
+                .as("the secrets of a stopped service")
+                .isEmpty();
     }
 
     private void failsWith(String option, String value, String advice) {

@@ -150,6 +150,46 @@ final class SetupRulesTest {
         assertThat(answer).isTrue();
     }
 
+    @Test
+    void rejectedUrlWithAPasswordDoesNotBecomeTheDefault() {
+        SetupDialog dialog = answering("https://ada:hunter2@git/fleet", "ssh://git@git/fleet", "");
+
+        assertThat(Stream.generate(() -> dialog.text("Git", null, "")).limit(3).toList())
+                .last()
+                .isEqualTo("ssh://git@git/fleet");
+        assertThat(screen.toString()).doesNotContain("hunter2");
+    }
+
+    @Test
+    void errorOnATerminalNamesTheQuestionInsteadOfItsOption() {
+        SetupDialog dialog = answering("", "a.key");
+
+        dialog.step("certificate", () -> dialog.required("Key file", null, "", "pass --key-file"));
+
+        assertThat(screen.toString()).contains("ERROR: certificate: answer \"Key file\"");
+    }
+
+    @Test
+    void answerMayStartWithATilde() {
+        assertThat(answering().path("~/ca.crt"))
+                .isEqualTo(Path.of(System.getProperty("user.home"), "ca.crt"));
+    }
+
+    @Test
+    void manualHasTheHookThatInitPrintsForCertbot() {
+        Path live = Path.of("/etc/letsencrypt/live/myriarch.example.com");
+
+        String printed =
+                RenewalInstructions.of(
+                        SettingsDirectory.at(SettingsDirectory.OF_UNIT),
+                        live.resolve("fullchain.pem"),
+                        live.resolve("privkey.pem"));
+
+        assertThat(Path.of("docs/operate/network.md"))
+                .content()
+                .contains(printed.substring(printed.indexOf("install -D")));
+    }
+
     private SetupDialog answering(String... answers) {
         Iterator<String> remaining = List.of(answers).iterator();
         return new SetupDialog(
@@ -178,6 +218,7 @@ final class SetupRulesTest {
                                         List.of(),
                                         "",
                                         Map.of()),
+                                new ReleaseSetup.Source("", List.of(), Map.of()),
                                 "/installers");
         return new ConfigLoader(Mode.PRODUCTION, Map.of()).load(yaml);
     }
