@@ -25,9 +25,9 @@ export function FirstSteps({ stats }: { stats: Stats }) {
           result={gitRead ? `Synced, ${plural(fleets, 'fleet')}` : undefined}
         >
           <p>
-            Git defines your fleets and what they run. Set <code>gitops.repoUrl</code> in the server
-            configuration, then check <Link to="/gitops">GitOps</Link> for the result. Agents that
-            connect before then are listed without a fleet.
+            Git defines your fleets and what they run. Push a first fleet to the repository that
+            this server follows, then check <Link to="/gitops">GitOps</Link> for the result. Agents
+            that connect before then are listed without a fleet.
           </p>
         </Step>
         <Step number={2} title="Configure a collector's supervisor">

@@ -13,8 +13,8 @@ export function SupervisorSettings() {
     <>
       <p>
         Install the OpAMP supervisor next to the collector and give it this file. It reads your
-        enrollment token from <code>MYRIARCH_ENROLLMENT_TOKEN</code>; <code>myriarchd dev</code>{' '}
-        prints one at startup.
+        enrollment token from <code>MYRIARCH_ENROLLMENT_TOKEN</code>;{' '}
+        <code>myrctl token create NAME --enrollment</code> creates one.
       </p>
       <QueryState query={info} what="the server address" skeleton={<Skeleton height={320} />}>
         {(data) => <Snippet text={supervisorConfig(data.opampEndpoint)} label="supervisor.yaml" />}
