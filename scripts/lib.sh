@@ -274,15 +274,22 @@ use_chromium() {
   CHROMIUM=${CHROMIUM:-$(command -v chromium || command -v chromium-browser || command -v google-chrome)} && export CHROMIUM
 }
 
-# Sets debian to the root folder of a small Debian with systemd.
+# Sets debian to the root folder of a small Debian with systemd, of the version $1 (default: 12).
+# shellcheck disable=SC2120
 use_debian() {
-  debian=$(cache_dir)/debian-12
+  local suite
+  case ${1:-12} in
+    11) suite=bullseye ;;
+    12) suite=bookworm ;;
+    *) fail "the checks run on Debian 11 and 12, not on $1" ;;
+  esac
+  debian=$(cache_dir)/debian-${1:-12}
   if ! [ -d "$debian" ]; then
     need debootstrap "apt-get install debootstrap"
     echo "getting a Debian of 250 MB: this takes minutes, and is kept in the cache"
     rm -rf "$debian.new"
     debootstrap --variant=minbase --include=systemd,systemd-sysv,dbus,curl,ca-certificates,procps \
-      bookworm "$debian.new" >"$debian.log" || fail "debootstrap failed, see $debian.log"
+      "$suite" "$debian.new" >"$debian.log" || fail "debootstrap failed, see $debian.log"
     mv "$debian.new" "$debian"
   fi
 }

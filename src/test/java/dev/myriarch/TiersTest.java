@@ -106,7 +106,8 @@ final class TiersTest {
                         Pattern.compile("/(?!HostTasks)(\\w+)Tasks\\.java"),
                         String.join("\n", files(directory).toList()));
 
-        assertThat(matches(Pattern.compile("--only (\\w+)"), String.join("\n", values("run"))))
+        String onDefaultSystem = String.join("\n", values("run")).replaceAll(".* --debian .*", "");
+        assertThat(matches(Pattern.compile("--only (\\w+)"), onDefaultSystem))
                 .isNotEmpty()
                 .containsExactlyInAnyOrderElementsOf(groups);
     }

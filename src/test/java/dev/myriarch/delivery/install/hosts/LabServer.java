@@ -45,7 +45,7 @@ final class LabServer {
         Shell.run(
                 """
                 install -d %1$s/opt/myriarch/bin
-                cp deploy/systemd/myriarchd.service %1$s/etc/systemd/system
+                cp deploy/systemd/myriarchd*.service %1$s/etc/systemd/system
                 install -d -m 700 %1$s/etc/myriarch/secrets
                 """
                         .formatted(machine.file("/")));
@@ -86,7 +86,7 @@ final class LabServer {
     /** Installs a jar, with the directory {@code lib} beside it, for the next start. */
     void useBuild(Path jar) {
         Shell.run(
-                "rm -rf %1$s; install -d %1$s; cp -RL %2$s %3$s %1$s; chmod -R a+rX %1$s"
+                "rm -rf %1$s; install -d %1$s; cp -RL %2$s %3$s deploy/systemd/list-credentials.sh %1$s; chmod -R a+rX %1$s"
                         .formatted(
                                 machine.file("/opt/myriarch/lib"), jar, jar.resolveSibling("lib")));
     }

@@ -130,7 +130,7 @@ final class Machine implements AutoCloseable {
     String journal() {
         return attempt(
                         """
-                        for unit in myriarchd myriarch-updater otelcol-supervisor; do
+                        for unit in myriarchd myriarch-relay myriarch-updater otelcol-supervisor; do
                           journalctl -q -o cat -n 30 -u $unit | cut -c1-400
                         done
                         tail -n 10 /var/lib/otelcol/supervisor/agent.log 2>/dev/null | cut -c1-400

@@ -1,5 +1,13 @@
 package dev.myriarch.delivery.install.hosts;
 
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpHandlers;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import com.sun.net.httpserver.SimpleFileServer;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Optional;
 import dev.myriarch.testing.DebugBackend;
 import dev.myriarch.testing.GitHttpServer;
 import dev.myriarch.testing.ProcessUnderTest;
@@ -14,9 +22,16 @@ import java.util.Objects;
 /**
  * What a reader of docs/operate/own-server.md starts with: Debian machines with apt and sudo, an
  * empty Git repository and a backend. The machines trust the company's CA, which has issued the
- * certificates of the last two. They have no internet access, so a mirror stands in for GitHub.
+ * certificates of the last two and of a mirror. They have no internet access, and GitHub's name
+ * leads to the lab.
  */
 final class PackageLab {
+    /** scripts/checks/hosts builds debs with these two versions, and with one key. */
+    static final String OLD = "9.0.0-SNAPSHOT.20270101000000";
+
+    static final String NEW = "9.0.0-SNAPSHOT.20270102000000";
+
+    static final String MIRROR = "https://mirror.example.com:8444";
     static final String COMPANY_CA = "/usr/local/share/ca-certificates/company.crt";
     static final String GIT_TOKEN = "Cedar-Lantern-73";
     static final String BACKEND_TOKEN = "Amber-Kettle-41";
@@ -32,11 +47,51 @@ final class PackageLab {
         this.lab = lab;
         Path folder = lab.shared().resolveSibling("company");
         Shell.run(
-                "cp -R %1$s/myriarch_*.deb %1$s/debian %2$s; git init -q --bare -b main %3$s/fleet.git"
+                "cp -L %1$s/myriarch_*.deb %2$s; cp -R %1$s/debian-$CHECK_DEBIAN %2$s/debian; git init -q --bare -b main %3$s/fleet.git"
                         .formatted(packages(), lab.shared(), folder));
         git = lab.closeLater(new GitHttpServer(folder, authority.issue("Git"), GIT_TOKEN));
         logs = lab.closeLater(KeyCheckingBackend.start(BACKEND_TOKEN));
         gateway = lab.closeLater(startGateway(folder, authority.issueFor("otlp.example.com")));
+        HttpsServer mirror = startMirror();
+        lab.<AutoCloseable>closeLater(() -> mirror.stop(0));
+    }
+
+    static boolean isDebian12() {
+        return "12".equals(System.getenv("CHECK_DEBIAN"));
+    }
+
+    /** Serves the lab's releases at the paths of {@code myrctl mirror}. */
+    private HttpsServer startMirror() throws IOException {
+        HttpsServer mirror =
+                HttpsServer.create(
+                        new InetSocketAddress(Machines.GATEWAY, URI.create(MIRROR).getPort()), 0);
+        mirror.setHttpsConfigurator(
+                new HttpsConfigurator(
+                        authority.issueFor(URI.create(MIRROR).getHost()).serverContext()));
+        mirror.createContext(
+                "/collectors",
+                SimpleFileServer.createFileHandler(lab.shared().resolve("mirror").toRealPath()));
+        mirror.createContext(
+                "/github/repos/open-telemetry/opentelemetry-collector-releases/releases",
+                HttpHandlers.of(
+                        200,
+                        new Headers(),
+                        Files.readString(lab.shared().resolve("releases/releases.json"))));
+        mirror.start();
+        return mirror;
+    }
+
+    HostLab lab() {
+        return lab;
+    }
+
+    TestCertificate authority() {
+        return authority;
+    }
+
+    /** The company's PostgreSQL, for a system whose own is too old: Debian 11 has version 13. */
+    Optional<String> createExternalDatabase() {
+        return isDebian12() ? Optional.empty() : Optional.of(lab.createDatabase("myriarch"));
     }
 
     /** Filled by scripts/checks/hosts. */
@@ -103,16 +158,6 @@ final class PackageLab {
                 git config --global credential.helper '!printf "username=myriarch\\npassword=%s\\n"; :'
                 """
                         .formatted(GIT_TOKEN));
-        server.write(
-                "/etc/systemd/system/myriarchd.service.d/mirror.conf",
-                """
-                [Service]
-                Environment=MYRIARCH_ARTIFACTS_SOURCE_BASE_URL=%s
-                Environment=MYRIARCH_ARTIFACTS_ALLOW_INSECURE_SOURCE=true
-                Environment=MYRIARCH_ARTIFACTS_VERIFY_TRUSTED_ROOT_FILE=/check/root.json
-                Environment=MYRIARCH_RELEASES_FIXTURE_DIR=/check/releases
-                """
-                        .formatted(lab.mirrorUrl()));
         return server;
     }
 
@@ -131,7 +176,7 @@ final class PackageLab {
         machine.write("/etc/apt/sources.list", "deb [trusted=yes] file:/check/debian ./\n");
         machine.run(
                 """
-                echo %s otlp.example.com >>/etc/hosts
+                echo %s otlp.example.com mirror.example.com api.github.com >>/etc/hosts
                 update-ca-certificates
                 apt-get update
                 apt-get install -y %s

@@ -2,6 +2,8 @@ package dev.myriarch.delivery.install.hosts;
 
 import static dev.myriarch.delivery.install.hosts.HostLab.LONG;
 import static dev.myriarch.delivery.install.hosts.HostTasks.passed;
+import static dev.myriarch.delivery.install.hosts.PackageLab.NEW;
+import static dev.myriarch.delivery.install.hosts.PackageLab.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.testing.ProcessUnderTest;
@@ -17,15 +19,10 @@ import java.util.Map;
  * host's updater, and the package's removal.
  */
 final class PackageTasks implements HostTasks {
-    /** scripts/checks/hosts builds these two, with one key. */
-    private static final String OLD = "9.0.0-SNAPSHOT.20270101000000";
-
-    private static final String NEW = "9.0.0-SNAPSHOT.20270102000000";
-
     @Override
     public void run(HostLab lab) throws Exception {
         PackageLab company = new PackageLab(lab);
-        PackagedServer server = new PackagedServer(company.bootServer(), company.repositoryUrl());
+        PackagedServer server = new PackagedServer(company.bootServer(), company);
         Machine host = company.bootHost("web-1");
         Steps steps = new Steps(lab, server, host);
 
@@ -39,8 +36,10 @@ final class PackageTasks implements HostTasks {
         NumberedRecords records = new NumberedRecords(host, company.logs());
         records.start();
         records.requireNoLoss();
-        steps.commitAndUndo();
-        steps.addHostWithoutKey(company.bootHost("web-2"));
+        server.commitAndUndo(host);
+        Machine second = company.bootHost("web-2");
+        steps.addHostWithoutKey(second);
+        steps.startRelay(second);
 
         server.upgrade(NEW);
         steps.upgradeUpdater();
@@ -116,21 +115,26 @@ final class PackageTasks implements HostTasks {
                     .awaitSuccess();
         }
 
-        private void commitAndUndo() {
-            server.push("sed -i 's/^  parameters:/&\\n    memoryLimitPercent: 40/' fleets/*");
-            awaitMemoryLimit(40);
-            server.push("git revert --no-commit HEAD");
-            awaitMemoryLimit(50);
-            passed("a commit and its undo reach the host");
-        }
-
-        private void awaitMemoryLimit(int percent) {
-            lab.await(
-                    "the host's memory limit is " + percent,
-                    () ->
-                            host.attempt("cat /var/lib/otelcol/supervisor/effective.yaml")
-                                    .output()
-                                    .contains("limit_percentage: " + percent));
+        private void startRelay(Machine relay) throws IOException {
+            ManualSection manual = ManualSection.read("docs/operate/relays.md", "Set up a relay");
+            String token = server.machine().run(manual.line("myrctl token") + " 2>/dev/null");
+            relay.write("/etc/myriarch/relay-token", token);
+            relay.write("/etc/relay-ca.crt", server.machine().run("cat /etc/myriarch/ca.crt"));
+            relay.write(
+                    "/etc/myriarch/relay.yaml",
+                    manual.replacing(
+                                    "fleet.example.com/v1/opamp",
+                                    LabServer.NAME + "/v1/opamp\n     caFile: /etc/relay-ca.crt")
+                            .blocks("yaml")
+                            .getFirst());
+            relay.run(
+                    "chmod 600 /etc/myriarch/relay-token; cd /check/bundle\n"
+                            + manual.blocks("sh").getLast());
+            server.await(
+                    "curl -sS --cacert /etc/myriarch/ca.crt -H \"Authorization: Bearer $(cat /etc/myriarch/secrets/api-token)\" %s/api/v1/relays | tr -d ' '"
+                            .formatted(PackagedServer.URL),
+                    "\"online\":true");
+            passed("the relay's unit starts a relay");
         }
 
         private void upgradeUpdater() {

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.install.hosts;
 
+import java.util.Optional;
 import static dev.myriarch.delivery.install.hosts.HostTasks.passed;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** A server from the deb, operated with the commands of docs/operate/own-server.md. */
-record PackagedServer(Machine machine, String repositoryUrl) {
+record PackagedServer(Machine machine, PackageLab company) {
     static final String URL = "https://" + LabServer.NAME;
 
     private static final String INSTALL = "1. Install the server";
@@ -31,16 +32,18 @@ record PackagedServer(Machine machine, String repositoryUrl) {
                 .doesNotContain(PackageLab.GIT_TOKEN, PackageLab.BACKEND_TOKEN, password);
         awaitReady();
         assertThat(Shell.run("ss -Hltn sport = :9090")).hasLineCount(1).contains("127.0.0.1");
-        passed("four commands start a server on port 443, with Debian's PostgreSQL");
+        passed(
+                "four commands start a server on port 443, with the system's CAs for Git and a mirror");
         return password;
     }
 
-    /** The Git server needs a CA and a user, for which init asks after a failure. */
+    /** The Git server needs a user, and GitHub is unreachable: init asks after each failure. */
     private String answerInit(Terminal init) throws IOException {
-        return init.answer("URL", URL)
+        machine.run("cp /check/root.json .");
+        init.answer("URL", URL)
                 .answer("Create a private CA", "maybe")
                 .answer("Create a private CA", "")
-                .answer("Git repository", repositoryUrl)
+                .answer("Git repository", company.repositoryUrl())
                 .answer("Branch", "")
                 .answer("Directory", "")
                 .answer("Read-only token", PackageLab.GIT_TOKEN)
@@ -50,24 +53,90 @@ record PackagedServer(Machine machine, String repositoryUrl) {
                 .answer("Directory", "")
                 .answer("Read-only token", "")
                 .answer("User of the token", "myriarch")
-                .answer("Certificate file", PackageLab.COMPANY_CA)
+                .answer("Certificate file", "")
+                .answer("Private networks", "")
+                .answer("URL of a release mirror", PackageLab.MIRROR)
+                .answer("Certificate file", "")
+                .answer("Copy of the mirror's", "~/root.json")
                 .answer("Private networks", "")
                 .answer("Bearer token", PackageLab.BACKEND_TOKEN)
-                .answer("Create the database", "")
-                .awaitSuccess();
+                .answer("Create the database", "");
+        Optional<String> dsn = company.createExternalDatabase();
+        if (dsn.isPresent()) {
+            init.answer("Create the database", "no").answer("Connection string", dsn.get());
+        }
+        String screen = init.awaitSuccess();
+        assertThat(screen).contains("the release check failed: api.github.com");
+        assertThat(screen.contains("PostgreSQL 13 is too old")).isEqualTo(dsn.isPresent());
+        return screen;
     }
 
-    private String install(String version) throws IOException {
+    /** Runs init without questions. The options must name the certificate. */
+    String initWithOptions(String options) {
+        Optional<String> dsn = company.createExternalDatabase();
+        dsn.ifPresent(text -> machine.write("/root/dsn", text));
+        machine.write("/root/git-token", PackageLab.GIT_TOKEN);
+        machine.write("/root/gateway-token", PackageLab.BACKEND_TOKEN);
+        return machine.run(
+                "myriarchd init --url %s --repo %s --git-username myriarch --git-token-file git-token --gateway-token-file gateway-token --allow-cidr 127.0.0.1/32,%s/32 %s %s"
+                        .formatted(
+                                URL,
+                                company.repositoryUrl(),
+                                Machines.GATEWAY,
+                                dsn.isPresent() ? "--dsn-file dsn" : "--create-database",
+                                options));
+    }
+
+    void start() {
+        machine.run("systemctl enable --now myriarchd");
+        awaitReady();
+    }
+
+    String install(String version) throws IOException {
         return machine.run(
                 guide(INSTALL).replacing("VERSION", version).line("apt install") + " -y");
+    }
+
+    /** With the installer of the server's package. */
+    void installHost(Machine host) {
+        machine.run(
+                """
+                mkdir /check/installer; tar -C /check/installer -xzf /opt/myriarch/share/installers/*.tar.gz
+                cp /etc/myriarch/ca.crt /check
+                myrctl token create hosts --enrollment --fleet linux-hosts --ttl 1h >/check/token
+                """);
+        host.run(
+                "sh /check/installer/deploy/scripts/install-linux.sh --server %s --token-file /check/token --ca-file /check/ca.crt --trusted-root /check/root.json --site-type edge --site-id 1 --allow all"
+                        .formatted(URL));
+    }
+
+    void commitAndUndo(Machine host) {
+        push("sed -i 's/^  parameters:/&\\n    memoryLimitPercent: 40/' fleets/*");
+        awaitMemoryLimit(host, 40);
+        push("git revert --no-commit HEAD");
+        awaitMemoryLimit(host, 50);
+        passed("a commit and its undo reach the host");
+    }
+
+    private void awaitMemoryLimit(Machine host, int percent) {
+        company.lab()
+                .await(
+                        "the host's memory limit is " + percent,
+                        () ->
+                                host.attempt("cat /var/lib/otelcol/supervisor/effective.yaml")
+                                        .output()
+                                        .contains("limit_percentage: " + percent));
     }
 
     void pushFirstFleet() throws IOException {
         machine.run(
                 guide("3. Push a first fleet")
-                        .replacing("https://git.example.com/platform/fleet.git", repositoryUrl)
+                        .replacing(
+                                "https://git.example.com/platform/fleet.git",
+                                company.repositoryUrl())
                         .blocks("sh")
-                        .getFirst());
+                        .getFirst()
+                        .replaceFirst("(--collector-version) \\S+", "$1 " + HostLab.VERSION));
         machine.run(guide("5. Check that data arrives").line("myrctl login"));
         // The check's rollouts are shorter, and its application uses OTLP over HTTP.
         push(
@@ -128,7 +197,7 @@ record PackagedServer(Machine machine, String repositoryUrl) {
         return machine.run("find /etc/myriarch -type f | sort | xargs sha256sum");
     }
 
-    private void awaitReady() {
+    void awaitReady() {
         await(
                 "curl -sS -w 'status %{http_code}' --cacert /etc/myriarch/ca.crt "
                         + URL
