@@ -164,13 +164,25 @@ final class PlanInvariant implements Invariant {
                 !promise.active().equals(world.git.active().sha())
                         || (delivery.tick() > promise.tick()
                                 && (!promise.promoted().equals(world.promoted(host.fleet))
-                                        || world.mayBePolicyRollback(delivery)));
+                                        || world.mayBePolicyRollback(delivery)))
+                        || isRollbackAfterRejection(delivery, promise);
         require(
                 isOutdated,
                 "another revision",
                 promise.request(),
                 "%s received %s instead of %s"
                         .formatted(host.name(), delivery.offered(), promise.target().on(host)));
+    }
+
+    /** A host rejects a configuration at once, so the policy rolls back in the same tick. */
+    private boolean isRollbackAfterRejection(World.Delivery delivery, Promise promise) {
+        return world.mayBePolicyRollback(delivery)
+                && !promise.target().faulty().isEmpty()
+                && world.deliveries(0).stream()
+                        .anyMatch(each ->
+                                each.tick() == promise.tick()
+                                        && each.host().fleet == delivery.host().fleet
+                                        && each.offered().equals(promise.target().on(each.host())));
     }
 
     private static void require(boolean holds, String check, Request request, String detail) {

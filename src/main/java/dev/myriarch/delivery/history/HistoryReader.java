@@ -61,18 +61,20 @@ public record HistoryReader(
         }
 
         /** A revert also withdraws the promotions that the fleets after it have not completed. */
+        public List<String> withdrawnByRevertOf(String fleet) {
+            return fleets().stream()
+                    .filter(each -> each.upstreams().contains(fleet))
+                    .map(Fleet::name)
+                    .filter(name ->
+                            of(name).completedConfiguration() != of(name).summary().assigned())
+                    .toList();
+        }
+
         public HistoryAction withLaterFleets(HistoryAction action) {
             if (action.kind() != HistoryAction.Kind.REVERT) {
                 return action;
             }
-            List<String> later =
-                    fleets().stream()
-                            .filter(each -> each.upstreams().contains(action.fleet()))
-                            .map(Fleet::name)
-                            .filter(name ->
-                                    of(name).completedConfiguration()
-                                            != of(name).summary().assigned())
-                            .toList();
+            List<String> later = withdrawnByRevertOf(action.fleet());
             return later.isEmpty()
                     ? action
                     : new HistoryAction(

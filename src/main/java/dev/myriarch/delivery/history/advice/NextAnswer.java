@@ -66,6 +66,10 @@ public record NextAnswer(
         return new NextAnswer(kind, condition, text, command, arguments, fleets);
     }
 
+    NextAnswer affecting(List<String> names) {
+        return new NextAnswer(kind, when, text, command, arguments, names);
+    }
+
     NextAnswer about(OwnCommit commit) {
         return new NextAnswer(
                 kind,

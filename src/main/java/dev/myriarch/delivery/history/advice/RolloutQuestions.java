@@ -458,7 +458,7 @@ final class RolloutQuestions {
 
     private NextAnswer undo(OwnCommit suspect) {
         if (!isMove(suspect)) {
-            return at.onCommit(Kind.UNDO, suspect);
+            return at.undo(suspect);
         }
         String inGit = "undo the change in Git";
         NextAnswer answer =

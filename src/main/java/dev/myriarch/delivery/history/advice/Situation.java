@@ -13,6 +13,7 @@ import dev.myriarch.lib.base.output.ShellWords;
 import dev.myriarch.platform.domain.FleetScope;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.stream.Collectors;
 
 /** A reason in a fleet, as one caller sees it. Builds the answers and their commands. Pure. */
@@ -67,6 +68,15 @@ record Situation(
                                         ShellWords.quote(fleet),
                                         HistoryAction.REASON))
                 .about(commit);
+    }
+
+    /** Names the fleets that it changes, if it can also withdraw a promotion. */
+    NextAnswer undo(OwnCommit commit) {
+        List<String> later = view.withdrawnByRevertOf(fleet).stream().filter(scope::sees).toList();
+        NextAnswer answer = onCommit(Kind.UNDO, commit);
+        return later.isEmpty()
+                ? answer
+                : answer.affecting(Stream.concat(Stream.of(fleet), later.stream()).toList());
     }
 
     NextAnswer onFleet(Kind kind, String verb, String text) {

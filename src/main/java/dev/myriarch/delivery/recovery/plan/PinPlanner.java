@@ -39,7 +39,8 @@ public record PinPlanner(ActionPlanner planner) {
         AssignmentHistory history = planner.context().revisions().before(active);
         if (active.fleets().stream()
                 .filter(each -> each.upstreams().contains(fleet))
-                .anyMatch(each -> history.of(each.name()).endsUnfinished())) {
+                .map(each -> history.of(each.name()))
+                .anyMatch(each -> each.endsUnfinished() || !each.withheld().isEmpty())) {
             // Without names, because the caller may not see those fleets.
             warnings.add("later fleets that have not completed the change can lose it too");
         }
