@@ -41,7 +41,7 @@ final class ContentShares {
             case SERVICE_BIT_1 -> 0.7;
             case SERVICE_BIT_2 -> 0.3;
             case HOST_BIT_0 -> 1;
-            case TIME_OFF, NO_SERVICE, HOST_BIT_1, HOST_BIT_2 -> 0;
+            case TIME_OFF, NO_SERVICE, NO_HOST, HOST_BIT_1, HOST_BIT_2 -> 0;
         };
     }
 

@@ -46,6 +46,7 @@ final class ContentConditions {
             case TIME_OFF -> TIME_OFF;
             case TEXT_BODY -> "IsString(log.body)";
             case NO_SERVICE -> "resource.attributes[\"service.name\"] == nil";
+            case NO_HOST -> "resource.attributes[\"host.name\"] == nil";
             case MASKED -> "Index(Concat([log.attributes, log.body], \" \"), \"****\") >= 0";
             case SERVICE_BIT_0 -> hashBit("service.name", 0);
             case SERVICE_BIT_1 -> hashBit("service.name", 1);

@@ -33,7 +33,11 @@ public enum ContentCheck {
     /** One of three bits of a hash of {@code host.name}. */
     HOST_BIT_0,
     HOST_BIT_1,
-    HOST_BIT_2;
+    HOST_BIT_2,
+    /**
+     * The resource has no {@code host.name}. Without it, adding one would look like replacing it.
+     */
+    NO_HOST;
 
     /** The name, or the start of the name, of every component and pipeline of the branch. */
     public static final String NAME = "myriarch.contents";
