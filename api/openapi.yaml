@@ -5570,6 +5570,22 @@ components:
         topAgents: {type: array, items: {$ref: "#/components/schemas/FlowAgent"}, description: "Up to 50: those that are dropping data, then the busiest"}
         agentsQueued: {type: integer, description: Those of agentsDropping whose data waits in a queue and that have lost nothing}
         outages: {type: array, items: {$ref: "#/components/schemas/DestinationOutage"}, description: The destinations that are down}
+        contents: {$ref: "#/components/schemas/LogContents"}
+    LogContents:
+      type: object
+      description: Estimates from a random sample of the logs exported in the last 15 minutes; absent without selfTelemetry.contents, or while the sample is empty
+      required: [sampledRecords, shares]
+      properties:
+        sampledRecords: {type: integer, format: int64, description: The approximate size of the sample}
+        shares: {type: array, items: {$ref: "#/components/schemas/LogContentShare"}}
+    LogContentShare:
+      type: object
+      required: [check, text, share, perSecond]
+      properties:
+        check: {type: string, description: "masked, error, no_severity, no_time, time_off, text_body, no_service or no_host; more may be added"}
+        text: {type: string, description: "The check in words, such as: no severity"}
+        share: {type: number, description: "Of the sampled records, from 0 to 1"}
+        perSecond: {type: number, description: The share times all exported log records a second}
     AgentFlow:
       type: object
       required: [reporting, totals, components, history]
@@ -5581,6 +5597,7 @@ components:
         components: {type: array, items: {$ref: "#/components/schemas/FlowComponent"}}
         dropping: {$ref: "#/components/schemas/FlowDropping"}
         history: {type: array, items: {$ref: "#/components/schemas/FlowPoint"}, description: "Up to two hours, oldest first; older points cover longer periods"}
+        contents: {$ref: "#/components/schemas/LogContents"}
     AgentLogEntry:
       type: object
       required: [time, firstTime, count, severity, message]
@@ -8713,7 +8730,8 @@ components:
           enum:
             [exports_fail, items_rejected, queue_stalled, queue_growing, data_refused, source_broken,
              crash_loop, reports_stopped, senders_failing, vanished, volume_fell, output_fell, volume_rose,
-             output_rose, memory_rose, cpu_rose, new_warning, unproven, check_failed, pipeline_changed, items_lost]
+             output_rose, memory_rose, cpu_rose, new_warning, unproven, check_failed, pipeline_changed, items_lost,
+             contents_changed]
         severity:
           type: string
           description: >-

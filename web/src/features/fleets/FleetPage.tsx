@@ -24,6 +24,7 @@ import { PolicyFacts } from '../../shared/ui/PolicyFacts';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { Status } from '../../shared/ui/Status';
 import { VerificationStatus } from '../../shared/ui/VerificationStatus';
+import { ContentsPanel } from './ContentsPanel';
 import { FleetConfig } from './FleetConfig';
 import { FleetMenu } from './FleetMenu';
 import styles from './FleetPage.module.css';
@@ -107,6 +108,7 @@ function FleetView({ detail }: { detail: FleetDetail }) {
     <>
       <FleetPipelines fleet={name} />
       <Throughput fleet={name} />
+      <ContentsPanel fleet={name} />
       {!hasErrors && issues}
       <Settings detail={detail} />
     </>

@@ -26,6 +26,7 @@ const MEASURES: Record<NonNullable<AnalysisFinding['unit']>, string> = {
 
 function measureOf({ code, unit }: AnalysisFinding) {
   if (SHOWN_BY_EXPORTS.includes(code)) return 'Exported items per second';
+  if (code === 'contents_changed') return 'Share of the sampled logs';
   if (unit === 'percent' && /^(volume|output)_/.test(code))
     return 'Share of items that the processor passes on';
   return unit && MEASURES[unit];

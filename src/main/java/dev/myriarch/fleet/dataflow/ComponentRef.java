@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.dataflow;
 
+import dev.myriarch.lib.base.names.ContentCheck;
 import java.util.Set;
 
 /**
@@ -17,6 +18,13 @@ public record ComponentRef(FlowComponentKind kind, String id) implements Compara
     /** What such a component reports is no part of the agent's data flow. */
     public boolean isTemporary() {
         return id.endsWith("/" + TEMPORARY_NAME);
+    }
+
+    /**
+     * Whether it belongs to the branch of {@code selfTelemetry.contents}, and is not the user's.
+     */
+    public boolean isContentCounter() {
+        return ContentCheck.isBranchId(id);
     }
 
     public boolean isInert() {

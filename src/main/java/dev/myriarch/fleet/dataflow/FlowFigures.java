@@ -115,10 +115,12 @@ public record FlowFigures(
                 mappedBytes((_, figures) -> figures.times(factor)));
     }
 
-    /** The components, without the figures of any {@link LossCounter}. */
+    /**
+     * The components, without the figures of any {@link LossCounter} or {@link ContentCounters}.
+     */
     public Map<ComponentSignal, ComponentFigures> ofRealComponents() {
         Map<ComponentSignal, ComponentFigures> real = new TreeMap<>(components);
-        real.keySet().removeIf(LossCounter::isKey);
+        real.keySet().removeIf(key -> LossCounter.isKey(key) || key.component().isContentCounter());
         return real;
     }
 

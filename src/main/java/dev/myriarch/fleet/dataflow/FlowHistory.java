@@ -31,7 +31,10 @@ public record FlowHistory(
     static final int MAX_SAMPLES = 20;
     private static final int MIN_SAMPLES = 10;
 
-    /** Samples times components. Large configurations get fewer samples, to keep the row small. */
+    /**
+     * Samples times components. Large configurations get fewer samples, to keep the row small.
+     * Content counters do not count, or they would shorten every baseline.
+     */
     private static final int MAX_FIGURES = 240;
 
     private static final Duration MAX_AGE = Duration.ofHours(2);
@@ -191,11 +194,11 @@ public record FlowHistory(
                             .withGaugesOf(counts);
             kept.add(new FlowSample(next.processStart, from, to, rates));
         }
-        int limit =
-                Math.clamp(
-                        MAX_FIGURES / Math.max(1, counts.components().size()),
-                        MIN_SAMPLES,
-                        MAX_SAMPLES);
+        long components =
+                counts.components().keySet().stream()
+                        .filter(key -> !key.component().isContentCounter())
+                        .count();
+        int limit = Math.clamp(MAX_FIGURES / Math.max(1, components), MIN_SAMPLES, MAX_SAMPLES);
         while (kept.size() > limit) {
             // One sample for each of many ended processes would leave none for the running one.
             if (kept.stream().map(FlowSample::processStart).distinct().count() > limit / 2) {

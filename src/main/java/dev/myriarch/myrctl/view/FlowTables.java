@@ -155,6 +155,14 @@ public final class FlowTables {
                     new Column("BYTES/DAY", each -> bytes(each, "bytes")));
         }
         out.table(
+                "Log contents (estimated from about %s sampled records of the last 15 minutes)"
+                        .formatted(out.text("contents.sampledRecords")),
+                flow.at("contents").at("shares").elementsOrEmpty(),
+                Column.of("RECORDS", "text"),
+                new Column(
+                        "SHARE", each -> rate(100 * ResponseFields.decimal(each, "share")) + "%"),
+                new Column("ITEMS/S", each -> rate(ResponseFields.decimal(each, "perSecond"))));
+        out.table(
                 "Last errors",
                 components.stream()
                         .filter(each -> ResponseFields.at(each, "lastError").isPresent())

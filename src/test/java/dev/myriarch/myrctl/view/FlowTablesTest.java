@@ -40,6 +40,19 @@ class FlowTablesTest {
     }
 
     @Test
+    void showsTheContentsOfLogsAsEstimatesOnlyWhereTheyAreCounted() {
+        Value flow =
+                Json.read(
+                        """
+                        {"contents": {"sampledRecords": 900, "shares": [{"text": "masked", "share": 0.031, "perSecond": 12}]}}
+                        """);
+
+        assertThat(FlowTables.components(flow))
+                .containsSubsequence("estimated from about 900 sampled", "masked", "3.1%", "12");
+        assertThat(FlowTables.components(Value.emptyMapping())).doesNotContain("contents");
+    }
+
+    @Test
     void showsALargeQueueAsAShareAndSafeDataAsQueued() {
         Value flow =
                 Json.read(

@@ -162,7 +162,8 @@ public final class FlowBodies {
                         .map(sample ->
                                 new FlowPointDto(
                                         sample.to(), totals(ByteTotals.of(sample.figures()))))
-                        .toList());
+                        .toList(),
+                ContentBodies.ofAgent(samples, now));
     }
 
     static FlowAgentDto topAgent(CurrentFlow agent, Instant now) {
@@ -271,7 +272,7 @@ public final class FlowBodies {
         return isSet ? Optional.of(true) : Optional.empty();
     }
 
-    private static double round(double number) {
+    static double round(double number) {
         return number == 0 ? 0 : BigDecimal.valueOf(number).round(PRECISION).doubleValue();
     }
 }

@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.dataflow.api;
 
+import dev.myriarch.platform.gen.LogContentsDto;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.ByteKey;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
@@ -154,8 +155,23 @@ public final class FlowHandlers {
                                 FlowBodies.components(flow.figures(), flow.errors()),
                                 top,
                                 Optional.of(flow.agentsQueued()),
-                                Optional.of(outages(name::equals)))
+                                Optional.of(outages(name::equals)),
+                                contents(flow))
                         .toValue());
+    }
+
+    /** One report of a small fleet has too few sampled records for a rare property. */
+    private Optional<LogContentsDto> contents(FleetFlow flow) {
+        if (!ContentBodies.isCounted(flow.figures())) {
+            return Optional.empty();
+        }
+        Instant now = clock.instant();
+        return ContentBodies.ofFleet(
+                store.series(
+                        Set.of(flow.fleet()),
+                        SeriesPoint.Resolution.FINE,
+                        now.minus(ContentBodies.PERIOD)),
+                now);
     }
 
     private ApiResponse agent(ApiRequest request) {

@@ -123,7 +123,7 @@ final class LogsReader implements ResourceReader {
                 FlowComponentKind.parse(attributes.getOrDefault(KIND, "").toLowerCase(Locale.ROOT))
                         .filter(_ -> !id.isEmpty())
                         .map(kind -> new ComponentRef(kind, id));
-        if (component.filter(ComponentRef::isTemporary).isPresent()) {
+        if (component.filter(each -> each.isTemporary() || each.isContentCounter()).isPresent()) {
             return;
         }
         Optional<FlowSignal> signal = FlowSignal.parse(attributes.getOrDefault(SIGNAL, ""));

@@ -283,7 +283,11 @@ final class MetricsReader implements ResourceReader {
                                                 point.attributes()
                                                         .getOrDefault("otel.signal", ""))));
         ComponentRef component = new ComponentRef(meaning.kind, id);
-        if (!id.isEmpty() && signal.isPresent() && !component.isTemporary()) {
+        boolean isIgnored =
+                component.isTemporary()
+                        || (component.isContentCounter()
+                                && meaning.kind != FlowComponentKind.PROCESSOR);
+        if (!id.isEmpty() && signal.isPresent() && !isIgnored) {
             ComponentSignal key = new ComponentSignal(component, signal.get());
             components.merge(key, figures(meaning.field, point.value()), ComponentFigures::plus);
             if (meaning.field == Field.IN_FLIGHT) {

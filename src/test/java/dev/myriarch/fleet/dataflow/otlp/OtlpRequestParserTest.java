@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.dataflow.otlp;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static dev.myriarch.fleet.dataflow.FlowReports.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -326,9 +327,9 @@ class OtlpRequestParserTest {
                 .containsExactly(true, false);
     }
 
-    @Test
-    void leavesOutWhatTheBranchOfATapReports() {
-        String exporter = "otlp_http/myriarch_tap";
+    @ParameterizedTest
+    @ValueSource(strings = {"otlp_http/myriarch_tap", "nop/myriarch.contents"})
+    void leavesOutWhatTheExporterOfABranchReports(String exporter) {
         FlowReport metrics =
                 parse(OtlpBodies.sent("a", "", exporter, 1, 2), MetricsReader::new).getFirst();
 
