@@ -122,7 +122,8 @@ final class Findings {
                                 .last(round.millis(Comparison.WINDOW))
                                 .points());
         List<Series.Point> later = after.series(chart.metric()).points();
-        if (chart.metric().field() == SeriesKey.Field.PASSED) {
+        if (chart.metric().field() == SeriesKey.Field.PASSED
+                || chart.metric().field() == SeriesKey.Field.MATCHED) {
             // A processor that did not exist yet, or had no input, has not dropped everything.
             own.replaceAll(each ->
                     each.base() > 0

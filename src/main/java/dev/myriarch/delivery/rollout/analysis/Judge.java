@@ -174,10 +174,12 @@ record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
                                 .flatMap(List::stream)
                                 .filter(each -> !effects.explains(each))
                                 .toList());
-        return Stream.concat(
+        return Stream.of(
                         ofItems.stream(),
                         new ByteRule(round, control)
-                                .of(seen, ofItems).stream().filter(each -> !effects.explains(each)))
+                                .of(seen, ofItems).stream().filter(each -> !effects.explains(each)),
+                        new ContentRule(round, control).of(seen).stream())
+                .flatMap(each -> each)
                 .toList();
     }
 

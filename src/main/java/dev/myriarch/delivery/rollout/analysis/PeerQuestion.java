@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.analysis.contents.ContentDamage;
+import dev.myriarch.lib.base.names.ContentCheck;
 import dev.myriarch.delivery.rollout.analysis.series.SeriesKey;
 import java.util.Optional;
 
@@ -20,6 +22,16 @@ sealed interface PeerQuestion {
 
     /** Whether a peer that lost at least {@code percent} then loses nothing now. */
     record LossEnded(SeriesKey metric, Window then, Window now, long percent)
+            implements PeerQuestion {}
+
+    /** Whether a share of a peer's logs has moved by half of the agent's {@code percent}. */
+    record ContentShifts(
+            ContentDamage damage,
+            ContentCheck check,
+            boolean has,
+            Window before,
+            Window after,
+            long percent)
             implements PeerQuestion {}
 
     record QueueGrows(SeriesKey metric, Window period, int steps) implements PeerQuestion {}

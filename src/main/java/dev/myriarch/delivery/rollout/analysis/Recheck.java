@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.analysis.contents.ContentCoverage;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
@@ -95,7 +96,10 @@ public record Recheck(
         // An outage excuses a fault, and is no evidence that one has ended.
         Judgement judgement =
                 new Judge(round, control, new OutageExcuses(Map::of)).judge(seen, _ -> false);
-        if (judgement.isSilent()) {
+        if (judgement.isSilent()
+                || (finding.subject().code() == FindingCode.CONTENTS_CHANGED
+                        && ContentCoverage.gap(seen.before().samples(), seen.history())
+                                .isPresent())) {
             return Result.NO_DATA;
         }
         if (isAboutSenders

@@ -148,6 +148,9 @@ record Symptom(
     }
 
     boolean followsFrom(Undo undo) {
+        if (subject.code() == FindingCode.CONTENTS_CHANGED) {
+            return undo.isWhole();
+        }
         boolean isRise =
                 subject.code() == FindingCode.OUTPUT_ROSE
                         || subject.code() == FindingCode.VOLUME_ROSE;

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.analysis.contents.ContentCoverage;
 import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope;
 import dev.myriarch.delivery.rollout.analysis.series.LevelStep;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
@@ -60,6 +61,7 @@ final class Tally {
     private final NoisySteps noisy = new NoisySteps();
     private final HiddenSteps hidden = new HiddenSteps();
     private final HostShares shares = new HostShares();
+    private final ContentCoverage contents = new ContentCoverage();
     private int judged;
     private int young;
     private int suspected;
@@ -92,6 +94,15 @@ final class Tally {
                         .hidden()
                         .forEach((series, share) -> addHidden(cohort, series, share));
                 shares.add(cohort.change(), seen, round.millis(1));
+            }
+            if (!isPending) {
+                contents.add(
+                        seen.before().samples(),
+                        seen.history(),
+                        judgement.symptoms().stream()
+                                .filter(each -> !each.isCertain())
+                                .map(Symptom::subject)
+                                .toList());
             }
         }
         for (ChangeScope.Part part : seen.scope().parts()) {
@@ -221,6 +232,7 @@ final class Tally {
         noisy.addAll(other.noisy);
         hidden.addAll(other.hidden);
         shares.addAll(other.shares);
+        contents.addAll(other.contents);
         other.possiblyIdle.forEach(
                 (part, isDeclared) -> possiblyIdle.merge(part, isDeclared, Boolean::logicalAnd));
         reporting.addAll(other.reporting);
@@ -357,6 +369,10 @@ final class Tally {
 
     HostShares shares() {
         return shares;
+    }
+
+    ContentCoverage contents() {
+        return contents;
     }
 
     int judged() {

@@ -45,7 +45,18 @@ final class UnusedDeclarations {
         return switch (effect.type()) {
             case FACTOR, NEW -> isRemoved || paths.used().stream().anyMatch(effect::isAbout);
             case REMOVED -> isRemoved;
-            case SECOND_PATH, CLOSED_ADDRESS, LEAVES_PATH, LOCAL_SINK, SENT_AGAIN -> true;
+            case SECOND_PATH,
+                    CLOSED_ADDRESS,
+                    LEAVES_PATH,
+                    LOCAL_SINK,
+                    SENT_AGAIN,
+                    CHANGES_SEVERITY,
+                    CHANGES_TIME,
+                    CHANGES_BODY,
+                    CHANGES_SERVICE,
+                    CHANGES_HOST,
+                    MASKS_LESS ->
+                    true;
         };
     }
 

@@ -28,6 +28,7 @@ public final class AnalysisJson {
     private static final Map<FindingCode, FindingCode> STORED_AS =
             Map.of(
                     FindingCode.PIPELINE_CHANGED, FindingCode.NEW_WARNING,
+                    FindingCode.CONTENTS_CHANGED, FindingCode.NEW_WARNING,
                     FindingCode.ITEMS_LOST, FindingCode.DATA_REFUSED);
 
     private AnalysisJson() {}

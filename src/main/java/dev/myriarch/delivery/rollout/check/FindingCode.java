@@ -16,6 +16,7 @@ public enum FindingCode {
     CHECK_FAILED,
     SENDERS_FAILING,
     PIPELINE_CHANGED,
+    CONTENTS_CHANGED,
     VANISHED,
     VOLUME_FELL,
     OUTPUT_FELL,
@@ -30,12 +31,13 @@ public enum FindingCode {
         return this == VANISHED || this == VOLUME_FELL || this == OUTPUT_FELL;
     }
 
-    /** Whether it is about volume or pipelines, which a change may alter on purpose. */
+    /** Whether it is about volume, pipelines or contents, which a change may alter on purpose. */
     public boolean isEffect() {
         return isVolumeDrop()
                 || this == VOLUME_ROSE
                 || this == OUTPUT_ROSE
-                || this == PIPELINE_CHANGED;
+                || this == PIPELINE_CHANGED
+                || this == CONTENTS_CHANGED;
     }
 
     /** Text in the database and the API: lower case. */

@@ -48,6 +48,7 @@ final class SuspectSecrets {
                     CPU_ROSE,
                     CHECK_FAILED,
                     PIPELINE_CHANGED,
+                    CONTENTS_CHANGED,
                     UNPROVEN ->
                     false;
         };

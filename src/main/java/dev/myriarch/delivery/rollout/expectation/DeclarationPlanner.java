@@ -69,6 +69,7 @@ public final class DeclarationPlanner {
         Stream.concat(expected.required().stream(), expected.possible().stream())
                 .filter(each ->
                         each.effect().type().isMeasured()
+                                || editsContents(change, each.effect())
                                 || shown.stream().anyMatch(other -> isSame(each.effect(), other)))
                 .filter(each -> !change.leavesUnused(each.effect()))
                 .forEach(matched::add);
@@ -97,6 +98,13 @@ public final class DeclarationPlanner {
                 }
             }
         }
+    }
+
+    private static boolean editsContents(ConfigChange change, DeclaredEffect effect) {
+        return effect.type().isAboutContents()
+                && GraphDiff.of(change.before().topology(), change.after().topology())
+                        .contentEditors()
+                        .contains(effect.component());
     }
 
     private static Optional<Bounds> covering(Bounds one, Bounds other) {

@@ -138,8 +138,12 @@ public record GraphDiff(
                 .toList();
     }
 
-    /** What no verdict on these changes covers, one phrase each. */
-    public static List<String> notChecked(List<GraphDiff> diffs) {
+    /**
+     * What no verdict on these changes covers, one phrase each.
+     *
+     * @param areLogsCounted whether the analysis has compared content counters
+     */
+    public static List<String> notChecked(List<GraphDiff> diffs, boolean areLogsCounted) {
         List<String> editors =
                 diffs.stream()
                         .flatMap(each -> each.contentEditors.stream())
@@ -151,7 +155,9 @@ public record GraphDiff(
         if (!editors.isEmpty()) {
             int others = editors.size() - MAX_NAMED;
             phrases.add(
-                    "the contents of records, after the change to "
+                    "the contents of records"
+                            + (areLogsCounted ? " beyond the counted properties of logs" : "")
+                            + ", after the change to "
                             + editors.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
                             + (others > 0 ? " and " + others + " more" : ""));
         }

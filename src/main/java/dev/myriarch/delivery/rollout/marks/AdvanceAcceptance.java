@@ -10,7 +10,10 @@ import java.util.List;
  * Thread-safe.
  */
 public interface AdvanceAcceptance {
-    /** Only volume and pipeline findings follow from the change; any other depends on the fleet. */
+    /**
+     * Only findings about volume, pipelines and contents follow from the change; any other depends
+     * on the fleet.
+     */
     static boolean appliesTo(CheckFinding finding) {
         return finding.subject().code().isEffect()
                 && finding.severity() != CheckFinding.Severity.FAIL

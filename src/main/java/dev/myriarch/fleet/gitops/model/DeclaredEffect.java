@@ -42,7 +42,13 @@ public record DeclaredEffect(
         CLOSED_ADDRESS("closedAddress"),
         LEAVES_PATH("leavesPath"),
         LOCAL_SINK("localSink"),
-        SENT_AGAIN("sentAgain");
+        SENT_AGAIN("sentAgain"),
+        CHANGES_SEVERITY("changesSeverity"),
+        CHANGES_TIME("changesTime"),
+        CHANGES_BODY("changesBody"),
+        CHANGES_SERVICE("changesService"),
+        CHANGES_HOST("changesHost"),
+        MASKS_LESS("masksLess");
 
         private final String text;
 
@@ -55,9 +61,14 @@ public record DeclaredEffect(
             return text;
         }
 
-        /** Whether the reports of agents show it. The others follow from two configurations. */
+        /** Whether the item counts of agents must show it. The others only excuse a finding. */
         public boolean isMeasured() {
             return this == FACTOR || this == NEW || this == REMOVED;
+        }
+
+        /** Whether it is about the contents of log records; those types come last. */
+        public boolean isAboutContents() {
+            return compareTo(CHANGES_SEVERITY) >= 0;
         }
 
         public static Optional<Type> parse(String text) {

@@ -124,7 +124,16 @@ final class ChangeDecoder {
                         .orElse(DeclaredEffect.Type.FACTOR);
         FlowComponentKind needed =
                 switch (type) {
-                    case FACTOR, NEW, REMOVED -> component.kind();
+                    case FACTOR,
+                            NEW,
+                            REMOVED,
+                            CHANGES_SEVERITY,
+                            CHANGES_TIME,
+                            CHANGES_BODY,
+                            CHANGES_SERVICE,
+                            CHANGES_HOST,
+                            MASKS_LESS ->
+                            component.kind();
                     case SECOND_PATH, LOCAL_SINK -> FlowComponentKind.EXPORTER;
                     case CLOSED_ADDRESS, SENT_AGAIN -> FlowComponentKind.RECEIVER;
                     case LEAVES_PATH -> FlowComponentKind.PROCESSOR;
@@ -142,6 +151,14 @@ final class ChangeDecoder {
                         type,
                         bounds(entry, issues),
                         false);
+        if (type.isAboutContents()
+                && (component.kind() == FlowComponentKind.EXPORTER
+                        || !effect.isAbout(component, Optional.of(FlowSignal.LOGS)))) {
+            issues.error(
+                    IssueCode.INVALID_FIELD,
+                    entry.at("effect"),
+                    type.text() + " is only for the logs of a receiver, processor or connector");
+        }
         if (!entry.flag("mayBeIdle", false)) {
             return Optional.of(effect);
         }

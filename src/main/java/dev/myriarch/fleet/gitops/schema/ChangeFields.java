@@ -66,7 +66,7 @@ final class ChangeFields {
                                                                     .map(DeclaredEffect.Type::text),
                                                             Stream.of("fewer", "more"))
                                                     .toArray(String[]::new)),
-                                    "The component is new or removed, has fewer or more items within the policy's limits, or has a pipeline change that myrctl plan names."),
+                                    "The component is new or removed, has fewer or more items within the policy's limits, has a pipeline change that myrctl plan names, or alters a counted property of logs."),
                             optional(
                                     "mayBeIdle",
                                     BOOL,

@@ -143,7 +143,7 @@ final class GraphDiffTest {
                         "logs: otlp/local, forward >> forward, otlp; logs/2: forward >> forward");
 
         assertThat(names(diff)).containsExactly("closed_address otlp");
-        assertThat(GraphDiff.notChecked(List.of(diff)))
+        assertThat(GraphDiff.notChecked(List.of(diff), false))
                 .singleElement()
                 .asString()
                 .contains("too many to compare");

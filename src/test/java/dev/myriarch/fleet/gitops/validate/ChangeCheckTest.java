@@ -36,6 +36,8 @@ final class ChangeCheckTest {
                     processor: filter/debug | ERROR | exactly one of factor
                     processor: filter/debug, factor: 2, effect: new | ERROR | exactly one of factor
                     processor: filter/debug, effect: localSink | ERROR | only for exporters
+                    exporter: nop, effect: masksLess | ERROR | only for the logs of
+                    processor: filter/debug, signal: traces, effect: changesTime | ERROR | only for the logs of
                     processor: filter/debug, between: [1, 0.4] | ERROR | a lower and a higher
                     processor: filter/debug, between: [0, 1] | ERROR | a lower and a higher
                     processor: filter/debug, between: [0.4] | ERROR | a lower and a higher

@@ -41,7 +41,7 @@ public final class DistinctChanges {
     private final Map<Shape, Shape> shapes = new HashMap<>();
     private final Map<Configs, Distinct> byConfigs = new HashMap<>();
     private List<Configs> sorted = List.of();
-    private List<String> notChecked = List.of();
+    private List<GraphDiff> graphs = List.of();
 
     /**
      * @param key equal for agents with the same change
@@ -123,15 +123,13 @@ public final class DistinctChanges {
                                                     .anyMatch(ChangeScopes::isTelemetry)),
                                     same -> same));
         }
-        notChecked =
-                GraphDiff.notChecked(
-                        interned.keySet().stream().map(each -> each.scope().graph()).toList());
+        graphs = interned.keySet().stream().map(each -> each.scope().graph()).toList();
         sorted = agents;
     }
 
     /** What reports cannot show about the changes of the last {@link #sort}. */
-    public List<String> notChecked() {
-        return notChecked;
+    public List<String> notChecked(boolean areLogsCounted) {
+        return GraphDiff.notChecked(graphs, areLogsCounted);
     }
 
     /** Of an agent of the last {@link #sort}. */

@@ -246,6 +246,10 @@ public final class AgentSeries {
             case LOSS -> 100 * DroppingRule.heldShare(figures);
             case COUNTED_LOSS -> 100 * LossCounter.lostShare(figures);
             case PASSED -> figures.accepted() > 0 ? 100 * figures.sent() / figures.accepted() : 0;
+            case MATCHED ->
+                    figures.accepted() > figures.sent()
+                            ? 100 - 100 * figures.sent() / figures.accepted()
+                            : 0;
             case QUEUE -> backlog(figures);
             case MEMORY -> sample.figures().memoryBytes();
             case CPU -> sample.figures().cpu();

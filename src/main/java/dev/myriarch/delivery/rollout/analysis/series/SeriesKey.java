@@ -26,6 +26,8 @@ public record SeriesKey(Field field, Set<ComponentSignal> keys, Set<ComponentSig
         COUNTED_LOSS(Measurement.Unit.PERCENT),
         /** The percentage of their items that a processor passes on. */
         PASSED(Measurement.Unit.PERCENT),
+        /** The rest: the percentage of the sampled records that a content check has counted. */
+        MATCHED(Measurement.Unit.PERCENT),
         QUEUE(Measurement.Unit.QUEUE_SIZE),
         MEMORY(Measurement.Unit.BYTES),
         CPU(Measurement.Unit.CORES);
