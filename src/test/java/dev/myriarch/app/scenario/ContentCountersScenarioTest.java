@@ -175,6 +175,7 @@ class ContentCountersScenarioTest {
         counts.put(ContentCheck.HOST_BIT_0, 28L);
         counts.put(ContentCheck.HOST_BIT_1, 0L);
         counts.put(ContentCheck.HOST_BIT_2, 0L);
+        counts.put(ContentCheck.NO_HOST, 0L);
         return counts;
     }
 

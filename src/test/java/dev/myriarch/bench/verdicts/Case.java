@@ -1,5 +1,6 @@
 package dev.myriarch.bench.verdicts;
 
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
@@ -42,6 +43,9 @@ record Case(Group group, String name, Value fields, boolean usesInitPolicy) {
                 "public-contents",
                 "public kinds: bad changes that only contents reveal, stopped"),
         PUBLIC_GOOD("public", "public-good", "public kinds: good changes completed"),
+        CONTENTS_BAD(
+                "contents", "contents-bad", "counted contents: faults stopped at the first host"),
+        CONTENTS_GOOD("contents", "contents-good", "counted contents: harmless changes completed"),
         EVERYDAY_EFFECT(
                 "everyday",
                 "everyday-effect",
@@ -111,6 +115,13 @@ record Case(Group group, String name, Value fields, boolean usesInitPolicy) {
         return run == 1 ? this : new Case(group, name + "-r" + run, fields, usesInitPolicy);
     }
 
+    /** With content counters. The sample is thicker because every wait is shorter. */
+    Case withContents() {
+        Value setting =
+                Json.read("{\"fleet\": {\"selfTelemetry\": {\"contents\": {\"oneIn\": 2}}}}");
+        return new Case(group, name, merged(setting, fields), usesInitPolicy);
+    }
+
     /** Whether {@link CaseAuthor} declares its effect. */
     boolean isDeclaredByMyrctl() {
         return usesInitPolicy
@@ -141,12 +152,14 @@ record Case(Group group, String name, Value fields, boolean usesInitPolicy) {
 
     boolean isGood() {
         return switch (group) {
-            case GOOD, SIMPLE_GOOD, PUBLIC_GOOD, EVERYDAY_EFFECT, EVERYDAY_PLAIN -> true;
+            case GOOD, SIMPLE_GOOD, PUBLIC_GOOD, CONTENTS_GOOD, EVERYDAY_EFFECT, EVERYDAY_PLAIN ->
+                    true;
             case BAD,
                     CANNOT_START,
                     SIMPLE_BAD,
                     PUBLIC_BAD,
                     PUBLIC_CONTENTS,
+                    CONTENTS_BAD,
                     EVERYDAY_BAD,
                     EVERYDAY_FAR_HOST ->
                     false;
@@ -184,7 +197,8 @@ record Case(Group group, String name, Value fields, boolean usesInitPolicy) {
                 number(fields.at("maxDuplicates"), Ledger.Limits.NONE.maxDuplicates()),
                 Optional.of(text(fields.at("damaged")))
                         .filter(each -> !each.isEmpty())
-                        .map(each -> Pattern.compile(each, Pattern.DOTALL)));
+                        .map(each -> Pattern.compile(each, Pattern.DOTALL)),
+                has("checksTime"));
     }
 
     List<Source> sources() {

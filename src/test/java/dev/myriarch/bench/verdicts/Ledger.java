@@ -1,5 +1,6 @@
 package dev.myriarch.bench.verdicts;
 
+import java.time.temporal.ChronoUnit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,6 +20,8 @@ import java.util.regex.Pattern;
 final class Ledger {
     /** An item carries its number, and shows whether a card number behind it was masked. */
     private static final Pattern ITEM = Pattern.compile("~item(\\d+)~( card=\\d)?");
+
+    private static final Pattern TIME = Pattern.compile("\"timeUnixNano\":\"(\\d+)\\d{9}\"");
 
     /** A restart may cost a few items. */
     private static final double MAX_LOSS = 0.02;
@@ -42,9 +45,10 @@ final class Ledger {
     /**
      * @param maxDuplicates as a share of a host's items
      * @param damaged is found in a request whose contents are wrong
+     * @param checksTime a timestamp in a JSON request is wrong unless it is of the last hour
      */
-    record Limits(double maxDuplicates, Optional<Pattern> damaged) {
-        static final Limits NONE = new Limits(Double.MAX_VALUE, Optional.empty());
+    record Limits(double maxDuplicates, Optional<Pattern> damaged, boolean checksTime) {
+        static final Limits NONE = new Limits(Double.MAX_VALUE, Optional.empty(), false);
     }
 
     private final List<Source> sources;
@@ -61,7 +65,10 @@ final class Ledger {
     /** The text of a new item. */
     synchronized String produce(String host, Source source) {
         items.add(new Item(host, source, Instant.now(), new ArrayList<>()));
-        return ("~item" + (items.size() - 1) + "~ " + source.text()).strip();
+        String text = source.text().contains("<item>") ? source.text() : "<item> " + source.text();
+        return text.replace("<item>", "~item" + (items.size() - 1) + "~")
+                .replace("<now>", items.getLast().at.truncatedTo(ChronoUnit.SECONDS).toString())
+                .strip();
     }
 
     static List<MatchResult> itemsIn(String request) {
@@ -71,7 +78,8 @@ final class Ledger {
     synchronized void arrived(
             String host, String destination, String request, List<MatchResult> accepted) {
         Instant now = Instant.now();
-        if (limits.damaged.filter(each -> each.matcher(request).find()).isPresent()) {
+        if (limits.damaged.filter(each -> each.matcher(request).find()).isPresent()
+                || (limits.checksTime && hasWrongTime(request, now))) {
             damaged.add(host);
         }
         for (MatchResult each : accepted) {
@@ -82,6 +90,13 @@ final class Ledger {
         sources.stream()
                 .filter(each -> each.isScraped() && request.contains(each.text()))
                 .forEach(each -> scrapes.put(List.of(host, each.name(), destination), now));
+    }
+
+    private static boolean hasWrongTime(String request, Instant now) {
+        return TIME.matcher(request)
+                .results()
+                .map(each -> Instant.ofEpochSecond(Long.parseLong(each.group(1))))
+                .anyMatch(each -> Duration.between(each, now).toHours() != 0);
     }
 
     synchronized boolean hasDelivered(String host) {

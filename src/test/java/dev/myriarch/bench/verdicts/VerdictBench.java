@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 /**
  * Rolls out bad and good changes to real collectors under traffic, and prints each verdict. The
  * arguments select cases by a part of their name; scripts/bench/verdicts lists the options. Exits
- * with 1 when a verdict is wrong, unless only contents reveal the fault.
+ * with 1 when a verdict is wrong, except in the group public-contents.
  */
 public final class VerdictBench {
     private static final int CORES = Runtime.getRuntime().availableProcessors();
@@ -36,6 +36,7 @@ public final class VerdictBench {
 
     private static final String RECORD = "--record";
     private static final String INIT = "--init";
+    private static final String CONTENTS = "--contents";
     private static final Pattern RUNS = Pattern.compile("--runs=([1-9]\\d?)");
     private static final String ROW = "%-52s %-17s %-8s %-7s %-8s %s%n";
 
@@ -53,6 +54,7 @@ public final class VerdictBench {
         List<String> wanted = new ArrayList<>(List.of(arguments));
         boolean records = wanted.remove(RECORD);
         boolean usesInit = wanted.remove(INIT);
+        boolean countsContents = wanted.remove(CONTENTS);
         int runs =
                 wanted.stream()
                         .map(RUNS::matcher)
@@ -61,7 +63,7 @@ public final class VerdictBench {
                         .max()
                         .orElse(1);
         wanted.removeIf(RUNS.asMatchPredicate());
-        if (records && (usesInit || runs > 1)) {
+        if (records && (usesInit || countsContents || runs > 1)) {
             System.err.println("--record takes no other option");
             System.exit(2);
         }
@@ -69,6 +71,7 @@ public final class VerdictBench {
         List<Case> cases =
                 Case.all(usesInit).stream()
                         .filter(each -> filter.matches(each.name()))
+                        .map(each -> countsContents ? each.withContents() : each)
                         .flatMap(each -> IntStream.rangeClosed(1, runs).mapToObj(each::repeated))
                         .toList();
         List<String> unmatched = filter.unmatched(cases.stream().map(Case::name).toList());

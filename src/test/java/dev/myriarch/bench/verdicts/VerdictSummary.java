@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /** The totals of a run of the benchmark, for each group that has a case in it. Pure. */
 record VerdictSummary(Map<Case, Outcome> outcomes) {
 
-    /** The analysis reads no contents, so the faults that only contents reveal do not count. */
+    /** The fleets of public-contents count no contents, so their faults are expected to pass. */
     boolean hasWrongVerdict() {
         return where((change, each) ->
                         change.group() != Case.Group.PUBLIC_CONTENTS && !isRight(change, each))
