@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.history;
 
 import dev.myriarch.delivery.rollout.DataFlowNotes;
+import dev.myriarch.delivery.rollout.NewerVersionApproval;
 import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutFlag;
@@ -85,7 +86,9 @@ public record Circumstances(
         /** The held revision awaits the approval of an operator of this fleet. */
         AWAITS_MOVE_APPROVAL,
         /** The rollout is paused because it has a change that an operator paused or rolled back. */
-        CARRIED_PAUSE
+        CARRIED_PAUSE,
+        /** See {@link NewerVersionApproval}. */
+        NEWER_ON_HOSTS
     }
 
     static Circumstances of(Fact... facts) {
@@ -101,6 +104,7 @@ public record Circumstances(
                 .with(HostFault.of(rollout))
                 .plus(Fact.MOVED_HOSTS, RolloutFlag.MOVED_AGENTS.isOn(rollout))
                 .plus(Fact.CARRIED_PAUSE, OperatorPause.holdsCarried(rollout))
+                .plus(Fact.NEWER_ON_HOSTS, NewerVersionApproval.isDue(rollout))
                 .plus(Fact.FAILED_HOSTS, hasFailed)
                 .plus(
                         Fact.ONLY_FAILED_HOSTS,

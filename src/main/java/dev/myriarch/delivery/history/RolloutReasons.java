@@ -5,6 +5,7 @@ import dev.myriarch.delivery.history.HistoryReason.Cause;
 import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.history.HistoryReason.Outlook;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
+import dev.myriarch.delivery.rollout.NewerVersionApproval;
 import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -194,9 +195,11 @@ public final class RolloutReasons {
     private static List<HistoryAction> actions(Rollout rollout, Optional<Waiting> wait) {
         RolloutStatus status = rollout.state().status();
         if (status == RolloutStatus.WAITING_APPROVAL) {
-            return List.of(
-                    HistoryAction.ofRollout(
-                            Kind.APPROVE, "approve the next wave", rollout, "approve", ""));
+            String text =
+                    NewerVersionApproval.isDue(rollout)
+                            ? "replace the hosts' secrets, which may be newer than the server's"
+                            : "approve the next wave";
+            return List.of(HistoryAction.ofRollout(Kind.APPROVE, text, rollout, "approve", ""));
         }
         if (status.isStopped()) {
             return decisions(rollout);

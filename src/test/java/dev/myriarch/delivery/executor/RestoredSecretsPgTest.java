@@ -3,6 +3,13 @@ package dev.myriarch.delivery.executor;
 import static dev.myriarch.lib.base.names.HostPackage.SECRETS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.history.HistoryReader;
+import dev.myriarch.delivery.history.HistoryReason;
+import dev.myriarch.delivery.history.RolloutReasons;
+import dev.myriarch.delivery.history.advice.NextAnswer;
+import dev.myriarch.delivery.history.advice.NextStep;
+import dev.myriarch.delivery.history.advice.NextSteps;
+import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.app.restore.OldRequests;
 import dev.myriarch.delivery.hostpackage.HostTarget;
 import dev.myriarch.delivery.hostsecret.FingerprintKey;
@@ -164,6 +171,19 @@ class RestoredSecretsPgTest {
     private void assertAwaitsApproval(int host) {
         assertThat(lab.status()).isEqualTo(RolloutStatus.WAITING_APPROVAL);
         assertThat(lab.offered(host)).isEmpty();
+        var view = new HistoryReader.View(Optional.empty(), Map.of());
+        HistoryReason reason =
+                RolloutReasons.of(lab.all().getFirst(), Optional.empty(), view.of(fleet.name()))
+                        .orElseThrow();
+        NextStep next = NextSteps.choose(view, FleetScope.EVERYTHING, fleet.name(), reason);
+        assertThat(next.text()).contains(WHY);
+        assertThat(next.answers())
+                .extracting(NextAnswer::kind)
+                .containsExactly(NextAnswer.Kind.MANUAL, NextAnswer.Kind.APPROVE);
+        assertThat(next.recommended()).isEmpty();
+        assertThat(reason.actions())
+                .singleElement()
+                .matches(each -> each.text().contains("may be newer"));
         assertThat(
                         database.list(
                                 "SELECT event::text AS message FROM rollout_events event",

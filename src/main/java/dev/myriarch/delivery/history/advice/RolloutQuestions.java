@@ -78,7 +78,8 @@ final class RolloutQuestions {
 
     NextStep ofRollout() {
         return switch (reason.cause().detailCode()) {
-            case "waiting_approval" -> ofApproval();
+            case "waiting_approval" ->
+                    reason.has(Fact.NEWER_ON_HOSTS) ? ofNewerSecrets() : ofApproval();
             case "paused" ->
                     reason.undoInGit().map(this::ofCarriedPause).orElseGet(() -> ofStop(true));
             case "failed" -> ofStop(false);
@@ -156,6 +157,20 @@ final class RolloutQuestions {
                                                 .onlyIf("it should")),
                                 ifBad().stream())
                         .toList());
+    }
+
+    /** No host has changed yet, and an approval could hand out a retired key. */
+    private NextStep ofNewerSecrets() {
+        return NextStep.ask(
+                "hosts may have newer secrets than the server, as after a restore; are the server's values the current ones?",
+                List.of(
+                        at.plain(
+                                        Kind.MANUAL,
+                                        "put the current values into the secrets' files, which replaces this rollout")
+                                .onlyIf(
+                                        "a secret was rotated after the backup, or you are not sure"),
+                        at.onRollout(Kind.APPROVE, "replace the hosts' values with the server's")
+                                .onlyIf("you have verified that none of them is retired")));
     }
 
     /**
