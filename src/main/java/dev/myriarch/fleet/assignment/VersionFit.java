@@ -6,6 +6,7 @@ import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
 import dev.myriarch.fleet.blueprint.render.RenderRequest.AgentContext;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.IssueCode;
@@ -97,7 +98,7 @@ public final class VersionFit {
                         config -> new String(config.body(), StandardCharsets.UTF_8).contains(text));
     }
 
-    private static void check(FleetSource source, Agent agent, Target target, Found found) {
+    private void check(FleetSource source, Agent agent, Target target, Found found) {
         String version = target.version();
         // Without its components, so that one that both releases lack counts against the new one.
         AgentContext now = source.context(agent, Optional.empty());
@@ -117,6 +118,24 @@ public final class VersionFit {
         }
         found.issues().addAll(news(before, after));
         found.oneWay().addAll(news(after, before));
+        contentCounters(source.render(agent, new ComponentSets(agents).of(agent)), after)
+                .ifPresent(found.issues()::add);
+    }
+
+    /**
+     * The renderer leaves the content counters out for a collector that cannot run them, so {@link
+     * #news} finds nothing. But the other release starts with the present configuration.
+     */
+    static Optional<String> contentCounters(RenderResult present, RenderResult other) {
+        return present instanceof RenderResult.Rendered now
+                        && other instanceof RenderResult.Rendered then
+                        && ContentBranch.isIn(FleetRenderer.tree(now))
+                        && !ContentBranch.isIn(FleetRenderer.tree(then))
+                ? Optional.of(
+                        "the configuration has content counters, which need a collector with self-telemetry,"
+                                + " the connector forward, the processor filter and the exporter nop;"
+                                + " remove selfTelemetry.contents from the fleet, or use such a collector")
+                : Optional.empty();
     }
 
     /**

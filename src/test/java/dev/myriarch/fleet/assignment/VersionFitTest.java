@@ -33,6 +33,45 @@ final class VersionFitTest {
                 .contains("max_idle_conns");
     }
 
+    @Test
+    void contentCountersHoldAMoveToACollectorThatCannotRunThem() {
+        Snapshot snapshot =
+                TestRepository.empty()
+                        .blueprint(
+                                "b",
+                                """
+                                receivers: {nop: {}}
+                                exporters: {otlp_http: {endpoint: "https://backend.example"}}
+                                service: {pipelines: {logs: {receivers: [nop], exporters: [otlp_http]}}}
+                                """)
+                        .object(
+                                "Fleet",
+                                "f",
+                                "blueprint: b\nselfTelemetry: {enabled: true, contents: {}}")
+                        .snapshot();
+        RenderResult counting = render(snapshot, "0.165.0", withConnectors("forward"));
+        RenderResult lacking = render(snapshot, "0.165.0", withConnectors());
+
+        assertThat(VersionFit.news(counting, lacking)).isEmpty();
+        assertThat(VersionFit.contentCounters(counting, lacking))
+                .get()
+                .asString()
+                .contains("connector forward", "remove selfTelemetry.contents");
+        assertThat(VersionFit.contentCounters(counting, counting)).isEmpty();
+        assertThat(VersionFit.contentCounters(lacking, lacking)).isEmpty();
+        assertThat(VersionFit.contentCounters(lacking, counting)).isEmpty();
+    }
+
+    private static Optional<ComponentSet> withConnectors(String... types) {
+        return Optional.of(
+                new ComponentSet(
+                        Map.of(
+                                "receivers", List.of("nop"),
+                                "processors", List.of("filter"),
+                                "exporters", List.of("nop", "otlp_http"),
+                                "connectors", List.of(types))));
+    }
+
     private static List<String> issues(
             String exporter, String settings, Optional<ComponentSet> target) {
         String config =
