@@ -15,7 +15,7 @@ spec:
   blueprint: linux-host
   parameters:
     gatewayEndpoint: gateway.example.com:4317
-  selfTelemetry: {enabled: true, interval: 10s} # a demo; the default of 30s suits real fleets
+  selfTelemetry: {enabled: true, interval: 10s, contents: {oneIn: 1}} # a demo; 30s and 10 suit real fleets
 ---
 apiVersion: myriarch.dev/v1alpha1
 kind: Fleet
@@ -31,7 +31,7 @@ spec:
   blueprint: windows-host
   parameters:
     gatewayEndpoint: gateway.example.com:4317
-  selfTelemetry: {enabled: true, interval: 10s}
+  selfTelemetry: {enabled: true, interval: 10s, contents: {oneIn: 1}}
 ---
 apiVersion: myriarch.dev/v1alpha1
 kind: Fleet
@@ -47,5 +47,5 @@ spec:
   blueprint: k8s-gateway
   parameters:
     memoryLimitPercent: 75
-  selfTelemetry: {enabled: true, interval: 10s}
+  selfTelemetry: {enabled: true, interval: 10s, contents: {oneIn: 10}}
   offlineRetention: 5m # a replaced pod does not come back

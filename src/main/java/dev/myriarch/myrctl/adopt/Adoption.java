@@ -1,5 +1,7 @@
 package dev.myriarch.myrctl.adopt;
 
+import dev.myriarch.fleet.blueprint.render.SelfTelemetry;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.fleet.blueprint.collector.ComponentFields;
 import dev.myriarch.fleet.blueprint.collector.DescribedReleases;
 import dev.myriarch.lib.base.Value;
@@ -17,6 +19,8 @@ import java.util.Set;
 /** The GitOps objects that an import makes of existing configurations. Immutable once returned. */
 public final class Adoption {
     /** The label by which the fleets select their agents. */
+    private static final int GATEWAY_ONE_IN = 100;
+
     private static final String FLEET = "fleet";
 
     /** The label of an enrollment token that identifies a workload; pods have no fixed names. */
@@ -164,10 +168,17 @@ public final class Adoption {
             String blueprint,
             Map<String, Value> parameters,
             List<Source> sources) {
-        // The server of an existing repository may be of a release that rejects the field.
-        boolean hasBytes =
-                options.priority().isEmpty()
-                        && sources.stream().allMatch(Adoption::keepsOwnMetricsWithBytes);
+        // The server of an existing repository may be of a release that rejects these fields.
+        boolean isNew = options.priority().isEmpty();
+        String contents =
+                isNew
+                        ? ", contents: {oneIn: %d}"
+                                .formatted(
+                                        sources.stream().allMatch(Adoption::mayBeGateway)
+                                                ? GATEWAY_ONE_IN
+                                                : SelfTelemetry.DEFAULT_ONE_IN)
+                        : "";
+        boolean hasBytes = isNew && sources.stream().allMatch(Adoption::keepsOwnMetricsWithBytes);
         ObjectText fleet = new ObjectText(comments, "Fleet", name);
         options.priority().ifPresent(each -> fleet.field(2, "priority", Value.of(each)));
         return fleet.line("  selector:")
@@ -177,8 +188,15 @@ public final class Adoption {
                 .line(
                         "  # Not in the imported file: collectors report throughput and errors to the server.")
                 .line(
-                        "  selfTelemetry: {enabled: true%s}"
-                                .formatted(hasBytes ? ", bytes: true" : ""));
+                        "  selfTelemetry: {enabled: true%s%s}"
+                                .formatted(hasBytes ? ", bytes: true" : "", contents));
+    }
+
+    /** Whether it reads no logs of its own host. */
+    private static boolean mayBeGateway(Source source) {
+        return Pipelines.of(source.original()).used("receivers").stream()
+                .map(id -> id.split("/", 2)[0].replace("_", ""))
+                .noneMatch(Set.of("filelog", "journald", "windowseventlog")::contains);
     }
 
     /** Bytes are measured with views, which can restore a known level but not every own view. */

@@ -100,7 +100,7 @@ final class EditJobsBrowserScenarioTest {
         replace("gitops/fleets/linux-hosts.yaml", "gateway.example.com:4317", backend + "/first");
         replace(
                 "gitops/fleets/linux-hosts.yaml",
-                "selfTelemetry: {enabled: true, bytes: true}",
+                "selfTelemetry: {enabled: true, bytes: true, contents: {oneIn: 10}}",
                 "");
         GitRepository git = GitRepository.in(folder, getClass());
         git.git("config", "user.name", "Test");

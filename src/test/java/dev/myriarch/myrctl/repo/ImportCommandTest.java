@@ -110,7 +110,7 @@ final class ImportCommandTest {
                             resourceDeploymentEnvironment: staging
                             otlpGrpcEndpoint: gateway.staging.example.com:4317
                           # Not in the imported file: collectors report throughput and errors to the server.
-                          selfTelemetry: {enabled: true, bytes: true}
+                          selfTelemetry: {enabled: true, bytes: true, contents: {oneIn: 10}}
                         """);
         assertThat(read("gitops/fleets/db.yaml"))
                 .contains("resourceTeam: db")
@@ -177,7 +177,9 @@ final class ImportCommandTest {
                 folder,
                 "gitops/fleets/web.yaml",
                 read("gitops/fleets/web.yaml")
-                        .replace("  selfTelemetry: {enabled: true, bytes: true}\n", ""));
+                        .replace(
+                                "  selfTelemetry: {enabled: true, bytes: true, contents: {oneIn: 10}}\n",
+                                ""));
 
         String without = CommandRun.in(folder, render).out();
         assertThat(without.getBytes(StandardCharsets.UTF_8))
@@ -197,17 +199,21 @@ final class ImportCommandTest {
     @Test
     void bytesAreOnInANewRepositoryUnlessTheyCouldChangeOwnMetrics() throws IOException {
         assertThat(importedWithMetrics("basic", "basic", "{level: Basic}"))
-                .contains("selfTelemetry: {enabled: true, bytes: true}");
+                .contains("selfTelemetry: {enabled: true, bytes: true, contents: {oneIn: 100}}");
+        assertThat(importedWithMetrics("basic", "second", "{level: basic}"))
+                .contains("selfTelemetry: {enabled: true}");
         assertThat(
                         List.of(
-                                importedWithMetrics("basic", "second", "{level: basic}"),
                                 importedWithMetrics(
                                         "unknown", "unknown", "{level: '${env:LEVEL}'}"),
                                 importedWithMetrics(
                                         "views",
                                         "views",
                                         "{level: detailed, views: [{selector: {instrument_type: histogram}, stream: {aggregation: {drop: {}}}}]}")))
-                .allSatisfy(fleet -> assertThat(fleet).contains("selfTelemetry: {enabled: true}"));
+                .allSatisfy(fleet ->
+                        assertThat(fleet)
+                                .contains(
+                                        "selfTelemetry: {enabled: true, contents: {oneIn: 100}}"));
     }
 
     private String importedWithMetrics(String repository, String name, String metrics)

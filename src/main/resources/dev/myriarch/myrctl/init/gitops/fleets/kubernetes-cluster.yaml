@@ -16,4 +16,5 @@ spec:
     configPolicy: kubernetes-agents
     versionPolicy: kubernetes-agents
   # Collectors report their throughput and errors to the server, which checks each wave against them.
-  selfTelemetry: {enabled: true, bytes: true}
+  # They also count properties of one log record in 10, such as masked values. Only numbers leave the host.
+  selfTelemetry: {enabled: true, bytes: true, contents: {oneIn: 10}}

@@ -18,5 +18,6 @@ spec:
     # A rollout of the gateways stops when these begin to drop data.
     senders: [kubernetes-node, kubernetes-cluster]
   # Collectors report their throughput and errors to the server, which checks each wave against them.
-  selfTelemetry: {enabled: true, bytes: true}
+  # They also count properties of one log record in 100, such as masked values. Only numbers leave the host.
+  selfTelemetry: {enabled: true, bytes: true, contents: {oneIn: 100}}
   # No offlineRetention: gateways that were cut off would return as new agents, and change all at once.
