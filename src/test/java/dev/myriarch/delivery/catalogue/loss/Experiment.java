@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.catalogue.loss;
 
+import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.delivery.temporary.TemporaryChange;
 import dev.myriarch.delivery.temporary.TemporaryConfig;
 import dev.myriarch.delivery.temporary.TemporaryConfigs;
@@ -54,7 +55,10 @@ record Experiment(
         }
     }
 
-    /** What the backend gets without outage, gateway, temporary change and samplers. */
+    /**
+     * What the backend gets without outage, gateway, temporary change, samplers and content
+     * counters.
+     */
     private SortedMap<String, Exported> reference() throws IOException {
         try (Backend backend = new Backend()) {
             var local =
@@ -128,7 +132,11 @@ record Experiment(
         }
         var local =
                 new LocalConfig(backend.url(), gatewayPort, trial.down(), LocalConfig.Ports.next());
-        Value config = local.adapt(rendered.agent());
+        Value config =
+                local.adapt(
+                        trial.countsContents()
+                                ? rendered.agent()
+                                : ContentBranch.without(rendered.agent()));
         Instant now = Instant.now();
         boolean expires = trial.temporary().filter(Plan.Temporary::expires).isPresent();
         Instant endsAt = now.plus(expires ? EXPIRING_TAP : Duration.ofHours(1));

@@ -47,12 +47,14 @@ record Plan(
      *
      * @param down the destination whose backend is down until its queue is full
      * @param hasGate whether the feature gate for file receivers is on, as on Linux hosts
+     * @param countsContents whether the agent keeps the content counters that init turns on
      */
     record Trial(
             Gateway gateway,
             Optional<String> down,
             Optional<Temporary> temporary,
-            boolean hasGate) {}
+            boolean hasGate,
+            boolean countsContents) {}
 
     /**
      * A tap or a debug log.
@@ -124,7 +126,12 @@ record Plan(
                     Optional.of(number < 2 ? Backend.MAIN : routes.getFirst().name());
             List<Trial> trials = new ArrayList<>();
             trials.add(
-                    new Trial(Gateway.NONE, down, temporaries.get(number), random.nextBoolean()));
+                    new Trial(
+                            Gateway.NONE,
+                            down,
+                            temporaries.get(number),
+                            random.nextBoolean(),
+                            true));
             if (number < 2) {
                 Gateway gateway = number == 0 ? Gateway.SAME_NAMES : Gateway.OTHER_NAMES;
                 trials.add(
@@ -132,6 +139,7 @@ record Plan(
                                 gateway,
                                 number == 0 ? Optional.empty() : down,
                                 Optional.empty(),
+                                true,
                                 true));
             }
             boolean samples = number < 2 || random.nextBoolean();
@@ -198,7 +206,7 @@ record Plan(
                 random);
     }
 
-    /** A tap must be safe without any help from the repository. */
+    /** A tap, and the content counters, must each be safe without any help from the repository. */
     private static Plan released(Random random) {
         List<Trial> trials =
                 IntStream.range(0, 3)
@@ -211,8 +219,12 @@ record Plan(
                                                 number == 2 ? random.nextBoolean() : number == 0,
                                                 number == 2,
                                                 random),
-                                        random.nextBoolean()))
+                                        random.nextBoolean(),
+                                        false))
                         .toList();
+        // Each start decides anew which exporter of a pipeline gets the original batch.
+        Trial counting =
+                new Trial(Gateway.NONE, Optional.of(Backend.MAIN), Optional.empty(), true, true);
         return new Plan(
                 Style.RELEASED,
                 Entries.LOG_SOURCES.subList(0, 1),
@@ -220,7 +232,7 @@ record Plan(
                 100,
                 List.of(),
                 false,
-                trials);
+                Stream.concat(trials.stream(), Stream.of(counting, counting, counting)).toList());
     }
 
     private static Optional<Temporary> tap(

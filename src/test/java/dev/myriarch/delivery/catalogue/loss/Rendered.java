@@ -2,6 +2,8 @@ package dev.myriarch.delivery.catalogue.loss;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.lib.base.Value;
@@ -19,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * What {@code myrctl render} prints for a plan, after {@code init} and each group of {@code add}.
  *
- * @param reference without samplers, routes and counter
+ * @param reference without samplers, routes, counter and content counters
  * @param gateway without routes and counter
  */
 record Rendered(Value reference, Value gateway, Value agent) {
@@ -61,7 +63,8 @@ record Rendered(Value reference, Value gateway, Value agent) {
         Files.writeString(blueprint, unsampled);
         List<String> others =
                 Stream.concat(plan.samplers().stream(), plan.branches().stream()).toList();
-        return new Rendered(reference, gateway, addAndRender(plan, others, directory));
+        return new Rendered(
+                ContentBranch.without(reference), gateway, addAndRender(plan, others, directory));
     }
 
     private static Value addAndRender(Plan plan, List<String> lines, Path directory)
@@ -71,10 +74,12 @@ record Rendered(Value reference, Value gateway, Value agent) {
             removeProtection(directory.resolve(BLUEPRINT));
         }
         String text = myrctl(directory, List.of("render", "--sample", "linux"));
+        Value config = YamlReader.read(text, YamlLimits.defaults()).getFirst().toValue();
+        assertThat(ContentBranch.isIn(config)).as("the content counters").isTrue();
         if (plan.style() == Plan.Style.RELEASED) {
-            assertThat(text).doesNotContain("nop");
+            assertThat(Json.write(ContentBranch.without(config))).doesNotContain("nop");
         }
-        return YamlReader.read(text, YamlLimits.defaults()).getFirst().toValue();
+        return config;
     }
 
     /** Up to 0.6.0, init and add wrote no exporter nop for a source. */
