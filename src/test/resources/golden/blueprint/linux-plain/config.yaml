@@ -1,6 +1,9 @@
 connectors:
+  forward/myriarch.contents: {}
+  forward/myriarch.contents.sample: {}
   forward/otlp: {}
 exporters:
+  nop/myriarch.contents: {}
   otlp_grpc/gateway:
     endpoint: gateway.example.com:4317
     retry_on_failure:
@@ -24,6 +27,76 @@ extensions:
     directory: ${env:MYRIARCH_STATE_DIRECTORY:-collector-state}
     recreate: true
 processors:
+  filter/myriarch.contents:
+    error_mode: silent
+    log_conditions:
+      - conditions:
+          - log.severity_text != nil and UUID() >= "ffffffff"
+  filter/myriarch.contents.error:
+    error_mode: silent
+    log_conditions:
+      - conditions:
+          - log.severity_number >= SEVERITY_NUMBER_ERROR
+  filter/myriarch.contents.host_bit_0:
+    error_mode: silent
+    log_conditions:
+      - conditions:
+          - Substring(SHA256(Concat([resource.attributes["host.name"]], " ")), 0, 1) < "8"
+  filter/myriarch.contents.host_bit_1:
+    error_mode: silent
+    log_conditions:
+      - conditions:
+          - Substring(SHA256(Concat([resource.attributes["host.name"]], " ")), 1, 1) < "8"
+  filter/myriarch.contents.host_bit_2:
+    error_mode: silent
+    log_conditions:
+      - conditions:
+          - Substring(SHA256(Concat([resource.attributes["host.name"]], " ")), 2, 1) < "8"
+  filter/myriarch.contents.masked:
+    error_mode: silent
+    log_conditions:
+      - conditions:
+          - Index(Concat([log.attributes, log.body], " "), "****") >= 0
+  filter/myriarch.contents.no_service:
+    error_mode: silent
+    log_conditions:
+      - conditions:
+          - resource.attributes["service.name"] == nil
+  filter/myriarch.contents.no_severity:
+    error_mode: silent
+    log_conditions:
+      - conditions:
+          - log.severity_number == 0
+  filter/myriarch.contents.no_time:
+    error_mode: silent
+    log_conditions:
+      - conditions:
+          - log.time_unix_nano == 0
+  filter/myriarch.contents.service_bit_0:
+    error_mode: silent
+    log_conditions:
+      - conditions:
+          - Substring(SHA256(Concat([resource.attributes["service.name"]], " ")), 0, 1) < "8"
+  filter/myriarch.contents.service_bit_1:
+    error_mode: silent
+    log_conditions:
+      - conditions:
+          - Substring(SHA256(Concat([resource.attributes["service.name"]], " ")), 1, 1) < "8"
+  filter/myriarch.contents.service_bit_2:
+    error_mode: silent
+    log_conditions:
+      - conditions:
+          - Substring(SHA256(Concat([resource.attributes["service.name"]], " ")), 2, 1) < "8"
+  filter/myriarch.contents.text_body:
+    error_mode: silent
+    log_conditions:
+      - conditions:
+          - IsString(log.body)
+  filter/myriarch.contents.time_off:
+    error_mode: silent
+    log_conditions:
+      - conditions:
+          - log.time_unix_nano != 0 and (log.time_unix_nano > UnixNano(Now()) + 600000000000 or (log.observed_time_unix_nano != 0 and log.time_unix_nano < log.observed_time_unix_nano - 600000000000) or (log.observed_time_unix_nano == 0 and log.time_unix_nano < UnixNano(Now()) - 600000000000))
   memory_limiter:
     check_interval: 1s
     limit_percentage: 50
@@ -88,11 +161,115 @@ service:
     logs:
       exporters:
         - otlp_grpc/gateway
+        - forward/myriarch.contents
       processors:
         - resource/host
         - resource/environment
       receivers:
         - forward/otlp
+    logs/myriarch.contents:
+      exporters:
+        - forward/myriarch.contents.sample
+      processors:
+        - filter/myriarch.contents
+      receivers:
+        - forward/myriarch.contents
+    logs/myriarch.contents.error:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.error
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.host_bit_0:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.host_bit_0
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.host_bit_1:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.host_bit_1
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.host_bit_2:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.host_bit_2
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.keep-original:
+      exporters:
+        - nop/myriarch.contents
+      receivers:
+        - forward/myriarch.contents
+    logs/myriarch.contents.masked:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.masked
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.no_service:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.no_service
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.no_severity:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.no_severity
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.no_time:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.no_time
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.service_bit_0:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.service_bit_0
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.service_bit_1:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.service_bit_1
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.service_bit_2:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.service_bit_2
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.text_body:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.text_body
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.time_off:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.time_off
+      receivers:
+        - forward/myriarch.contents.sample
     logs/otlp:
       exporters:
         - forward/otlp
@@ -122,6 +299,7 @@ service:
         - otlp
   telemetry:
     logs:
+      level: info
       processors:
         - batch:
             export_timeout: 2000
