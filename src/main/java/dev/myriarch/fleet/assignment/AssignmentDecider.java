@@ -183,6 +183,7 @@ public final class AssignmentDecider {
             case RenderResult.Rendered rendered ->
                     assigned(
                             member,
+                            source,
                             RenderedConfig.of(
                                     rendered, source.fleet(), source.revision().revision()),
                             joining);
@@ -221,12 +222,12 @@ public final class AssignmentDecider {
      * configuration belongs to another fleet, even if errors came in between.
      */
     private static Decision assigned(
-            Membership member, RenderedConfig rendered, JoiningAgent joining) {
+            Membership member, FleetSource source, RenderedConfig rendered, JoiningAgent joining) {
         Optional<String> fleet = Optional.of(member.fleet().name());
         Optional<ConfigHash> assigned = Optional.of(rendered.hash());
         JoiningAgent.Offer offer =
                 member.agent().assignment().desiredFleet().equals(fleet)
-                        ? JoiningAgent.Offer.none("")
+                        ? joining.correction(source, rendered.hash())
                         : joining.offer(rendered.hash());
         return new Decision(
                 Result.ASSIGNED,

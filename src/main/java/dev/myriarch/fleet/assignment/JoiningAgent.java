@@ -10,6 +10,7 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.platform.domain.RemoteConfigStatus;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -91,6 +92,54 @@ record JoiningAgent(
         };
     }
 
+    /**
+     * For an agent that has a configuration of this fleet. Its first one is rendered before it
+     * reports its components, and may have generated pipelines that its collector cannot start. It
+     * gets the same revision without them.
+     *
+     * @param source what {@code assigned} was rendered from
+     */
+    Offer correction(FleetSource source, ConfigHash assigned) {
+        Optional<ConfigHash> desired =
+                agent.assignment()
+                        .desired()
+                        .filter(hash ->
+                                components.isPresent()
+                                        && !hash.equals(assigned)
+                                        && !hasApplied(hash));
+        return desired.flatMap(hash ->
+                        renderedAgain(source, hash)
+                                .or(() ->
+                                        goodSource(origin())
+                                                .flatMap(good -> renderedAgain(good, hash))))
+                .map(each -> new Offer(Optional.of(each.hash()), Optional.of(each), ""))
+                .orElse(Offer.none(""));
+    }
+
+    private boolean hasApplied(ConfigHash hash) {
+        return agent.reported()
+                .remoteConfig()
+                .filter(report -> report.status() == RemoteConfigStatus.APPLIED)
+                .flatMap(report -> report.hash().filter(hash::equals))
+                .isPresent();
+    }
+
+    /** Empty unless the source renders {@code desired} only while the components are unknown. */
+    private Optional<RenderedConfig> renderedAgain(FleetSource source, ConfigHash desired) {
+        return source.renders(desired, agent, Optional.empty())
+                        && source.render(agent, components) instanceof RenderResult.Rendered again
+                        && !again.hash().equals(desired)
+                ? Optional.of(
+                        RenderedConfig.of(again, source.fleet(), source.revision().revision()))
+                : Optional.empty();
+    }
+
+    private Optional<FleetSource> goodSource(FleetRevisions origin) {
+        return origin.pin()
+                .map(history::pinned)
+                .orElseGet(() -> origin.good().flatMap(history::source));
+    }
+
     private Membership arrival() {
         Assignment before = agent.assignment();
         boolean hasJoined =
@@ -125,10 +174,7 @@ record JoiningAgent(
         if (choice.revision().equals(Optional.of(history.evaluated().revisionOf(fleet.name())))) {
             return Offer.of(assigned);
         }
-        Optional<FleetSource> good =
-                origin.pin()
-                        .map(history::pinned)
-                        .orElseGet(() -> origin.good().flatMap(history::source));
+        Optional<FleetSource> good = goodSource(origin);
         if (good.isEmpty()) {
             return withoutRevision(origin, assigned, choice.why());
         }
