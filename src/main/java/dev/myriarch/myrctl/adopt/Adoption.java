@@ -1,10 +1,10 @@
 package dev.myriarch.myrctl.adopt;
 
-import dev.myriarch.fleet.blueprint.render.SelfTelemetry;
-import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.fleet.blueprint.collector.ComponentFields;
 import dev.myriarch.fleet.blueprint.collector.DescribedReleases;
+import dev.myriarch.fleet.blueprint.render.SelfTelemetry;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,9 +18,9 @@ import java.util.Set;
 
 /** The GitOps objects that an import makes of existing configurations. Immutable once returned. */
 public final class Adoption {
-    /** The label by which the fleets select their agents. */
     private static final int GATEWAY_ONE_IN = 100;
 
+    /** The label by which the fleets select their agents. */
     private static final String FLEET = "fleet";
 
     /** The label of an enrollment token that identifies a workload; pods have no fixed names. */
