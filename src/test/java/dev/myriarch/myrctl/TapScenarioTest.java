@@ -309,8 +309,8 @@ final class TapScenarioTest {
                 Map.of(
                         "gateway.example.com:4317",
                         "http://127.0.0.1:" + backend.getAddress().getPort(),
-                        "bytes: true}",
-                        "bytes: true, interval: 5s}\n  temporaryChanges: {tap: true, tapBeforeProcessors: true, debugLog: true}"));
+                        "{oneIn: 10}}",
+                        "{oneIn: 10}, interval: 5s}\n  temporaryChanges: {tap: true, tapBeforeProcessors: true, debugLog: true}"));
         edit(
                 gitops.resolve("blueprints/linux-host.yaml"),
                 Map.of(

@@ -9,6 +9,7 @@ import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ExportNames;
 import dev.myriarch.lib.base.names.RetryCopy;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
 import dev.myriarch.lib.yaml.YamlReader;
@@ -205,7 +206,9 @@ final class GeneratedConfigurationTest {
                         retrying.add(receiver);
                     }
                 });
-        config.at("exporters")
+        Pipelines.of(config)
+                .config()
+                .at("exporters")
                 .entriesOrEmpty()
                 .forEach((id, exporter) -> {
                     // These exporters have no sending_queue.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.lib.base.LineDiff;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
@@ -152,7 +153,11 @@ final class AddCommandTest {
                 .isEqualTo(Value.of("file_storage/persistent-queue"));
         assertThat(List.of("otlp_grpc/gateway", "otlp_http/honeycomb"))
                 .allMatch(id -> after.at(id).equals(before.at(id)));
-        assertThat(render("--param", "audit=false").at("exporters").entriesOrEmpty())
+        assertThat(
+                        Pipelines.of(render("--param", "audit=false"))
+                                .config()
+                                .at("exporters")
+                                .entriesOrEmpty())
                 .containsOnlyKeys("otlp_grpc/gateway", "otlp_http/honeycomb");
     }
 
@@ -273,8 +278,8 @@ final class AddCommandTest {
 
         assertThat(add("honeycomb").out()).contains("pipelines: traces, metrics, logs/out");
         assertThat(pipeline("traces", "exporters")).contains("otlp_http/honeycomb");
-        assertThat(render("--param", "audit=false").at("service").at("pipelines").entriesOrEmpty())
-                .containsOnlyKeys("metrics", "logs/otlp", "logs", "logs/out");
+        assertThat(Pipelines.of(render("--param", "audit=false")).ids())
+                .containsExactlyInAnyOrder("metrics", "logs/otlp", "logs", "logs/out");
         assertThat(add("syslog").out()).contains("pipelines: logs\n");
         assertThat(add("journald", "--pipeline", "logs/out").out())
                 .contains("pipelines: logs/out\n");

@@ -1,10 +1,10 @@
 package dev.myriarch.delivery.catalogue.loss;
 
-import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.delivery.temporary.TemporaryChange;
 import dev.myriarch.delivery.temporary.TemporaryConfig;
 import dev.myriarch.delivery.temporary.TemporaryConfigs;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ContentBranch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

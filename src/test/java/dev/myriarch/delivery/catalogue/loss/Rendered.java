@@ -2,11 +2,11 @@ package dev.myriarch.delivery.catalogue.loss;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.lib.json.Json;
-import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ContentBranch;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.CommandRun;
