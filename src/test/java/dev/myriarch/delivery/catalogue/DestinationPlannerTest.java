@@ -3,6 +3,7 @@ package dev.myriarch.delivery.catalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.Seeds;
 import java.nio.file.Path;
@@ -161,13 +162,7 @@ final class DestinationPlannerTest {
     }
 
     private static List<String> exporters(Value config, String pipeline) {
-        return config
-                .at("service")
-                .at("pipelines")
-                .at(pipeline)
-                .at("exporters")
-                .textsOrEmpty()
-                .stream()
+        return Pipelines.of(config).get(pipeline).exporters().stream()
                 .filter(id -> !id.startsWith("nop/"))
                 .toList();
     }
