@@ -14,6 +14,7 @@ import java.util.Map;
  */
 final class ServiceCheck {
     private static final String SERVICE = "myriarchd.service";
+    private static final String CREDENTIALS = "myriarchd-credentials.service";
 
     /** The exit statuses of systemd.exec(5) that would also stop the server. */
     private static final Map<String, String> SETUP_FAILURES =
@@ -44,8 +45,11 @@ final class ServiceCheck {
         if (!Files.isWritable(SystemdControl.RUNTIME_UNITS)) {
             return new Outcome.NotPossible("that needs root");
         }
-        // As before a start of the server. An installation from an archive may lack this unit.
-        var _ = SystemdControl.systemctl("start", "myriarchd-credentials.service");
+        // As before a start of the server. Its drop-in would replace the LoadCredential= lines of
+        // an operator's own unit, which does not want it.
+        if (SystemdControl.property(SERVICE, "Wants").contains(CREDENTIALS)) {
+            var _ = SystemdControl.systemctl("start", CREDENTIALS);
+        }
         try {
             // Only root can read them, because the unit can have secrets in Environment=.
             Path file =

@@ -62,6 +62,7 @@ public final class ProxyVariables {
         }
         throw CommandException.trouble(
                 "HTTPS_PROXY must have the form [http://][USER:PASSWORD@]HOST[:PORT], with special"
-                        + " characters of the password percent-encoded");
+                        + " characters of the password percent-encoded; to connect directly,"
+                        + " unset it");
     }
 }
