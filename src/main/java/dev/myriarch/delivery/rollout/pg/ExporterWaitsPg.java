@@ -47,25 +47,27 @@ final class ExporterWaitsPg {
      * The online hosts that this rollout has changed, or an unfinished one before it: otherwise
      * each further commit would take a wrong exporter to one more host. That one may be of another
      * fleet, as after a rename. Of many hosts, the first, the latest and those that are dropping
-     * data stand for all.
+     * data stand for all. A retry clears a target's start, while its host may still run the change.
      */
     private static final String CHANGED_HOSTS =
             """
             WITH changed AS MATERIALIZED (
-              SELECT t.rollout_id, t.agent_id, t.host_name, t.from_ref, t.to_ref, t.started_at,
+              SELECT t.rollout_id, t.agent_id, t.host_name, t.from_ref, t.to_ref, s.started_at,
                 COALESCE(t.verified_at,
-                  CASE WHEN r.id <> own.id OR t.status <> 'in_progress' THEN t.started_at END) AS confirmed_at,
-                a.desired_config_hash, a.assigned_config_hash, COALESCE(a.connected_at, t.started_at) AS connected_at
+                  CASE WHEN r.id <> own.id OR t.status <> 'in_progress' THEN s.started_at END) AS confirmed_at,
+                a.desired_config_hash, a.assigned_config_hash, COALESCE(a.connected_at, s.started_at) AS connected_at
               FROM rollouts own
               JOIN rollouts r ON r.kind = own.kind AND r.purpose <> 'restart'
                 AND (r.id = own.id OR r.status <> 'completed' AND (r.fleet = own.fleet OR r.finished_at IS NOT NULL)
                   AND (SELECT true FROM rollouts n WHERE n.fleet IN (own.fleet, r.fleet) AND n.created_at >= r.created_at
                     AND n.kind = own.kind AND n.purpose <> 'restart' AND n.status = 'completed' LIMIT 1) IS NULL)
-              JOIN rollout_targets t ON t.rollout_id = r.id AND t.started_at IS NOT NULL
+              JOIN rollout_targets t ON t.rollout_id = r.id AND (t.started_at IS NOT NULL OR t.attempt > 0)
               JOIN agents a ON a.id = t.agent_id AND a.online AND a.fleet_name = own.fleet
                 AND a.desired_config_hash IS NOT NULL AND a.assigned_config_hash IS NOT NULL
                 AND a.failed_config_hash IS DISTINCT FROM a.desired_config_hash
-              WHERE own.id = ?)
+              CROSS JOIN LATERAL (SELECT COALESCE(t.started_at, CASE WHEN a.remote_config_hash = t.to_ref
+                AND a.remote_config_status = 'applied' THEN a.remote_config_at END) AS started_at) s
+              WHERE own.id = ? AND s.started_at IS NOT NULL)
             (SELECT * FROM changed ORDER BY started_at, agent_id LIMIT 10)
             UNION (SELECT * FROM changed ORDER BY started_at DESC, agent_id LIMIT 20)
             UNION (SELECT changed.* FROM changed JOIN agent_dropping USING (agent_id)
