@@ -57,6 +57,11 @@ processors:
     log_conditions:
       - conditions:
           - Index(Concat([log.attributes, log.body], " "), "****") >= 0
+  filter/myriarch.contents.no_host:
+    error_mode: silent
+    log_conditions:
+      - conditions:
+          - resource.attributes["host.name"] == nil
   filter/myriarch.contents.no_service:
     error_mode: silent
     log_conditions:
@@ -185,6 +190,13 @@ service:
         - nop/myriarch.contents
       processors:
         - filter/myriarch.contents.masked
+      receivers:
+        - forward/myriarch.contents.sample
+    logs/myriarch.contents.no_host:
+      exporters:
+        - nop/myriarch.contents
+      processors:
+        - filter/myriarch.contents.no_host
       receivers:
         - forward/myriarch.contents.sample
     logs/myriarch.contents.no_service:
