@@ -2,6 +2,7 @@ package dev.myriarch.fleet.dataflow;
 
 import dev.myriarch.lib.base.names.ContentCheck;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ public final class ContentCounters {
 
     /** Accepts the sample, and passes on the records without the property. */
     public static ComponentSignal key(ContentCheck check) {
-        return KEYS.get(check);
+        return Objects.requireNonNull(KEYS.get(check));
     }
 
     private static ComponentSignal key(String processor) {
