@@ -24,7 +24,7 @@ public record ComponentRef(FlowComponentKind kind, String id) implements Compara
      * Whether it belongs to the branch of {@code selfTelemetry.contents}, and is not the user's.
      */
     public boolean isContentCounter() {
-        return ContentCheck.isBranchId(id);
+        return ContentCheck.isBranchComponent(id);
     }
 
     public boolean isInert() {

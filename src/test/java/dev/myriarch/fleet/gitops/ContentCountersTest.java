@@ -135,6 +135,9 @@ class ContentCountersTest {
                 "\"exporters\":[\"nop/myriarch.contents\"]|\"exporters\":[\"otlp_http\"]",
                 "\"exporters\":[\"nop/myriarch.contents\"]|\"exporters\":\"${env:LIST}\"",
                 "\"exporters\":[\"nop/myriarch.contents\"]|\"exporters\":[\"debug/myriarch.contents\"]",
+                "\"error_mode\":\"silent\"|\"error_mode\":\"propagate\"",
+                "\"error_mode\":\"silent\"|\"error_mode\":\"ignore\"",
+                "\"error_mode\":\"silent\",|''",
                 "\"receivers\":[\"forward/myriarch.contents\"]|\"receivers\":[\"otlp\"]",
                 "\"receivers\":[\"otlp\"]|\"receivers\":[\"forward/myriarch.contents.sample\"]",
                 "\"receivers\":[\"otlp\"]|\"receivers\":[\"otlp\"],\"processors\":[\"filter/myriarch.contents\"]"

@@ -59,8 +59,8 @@ public final class ContentBranch {
     }
 
     /**
-     * Whether the branch is there and delivers nothing. A name alone hides no pipeline, because a
-     * blueprint can give any name to one that exports data.
+     * Whether the branch is there, delivers nothing and fails no request. A name alone hides no
+     * pipeline, because a blueprint can give any name to one that exports data.
      */
     public static boolean isIn(Value config) {
         Map<String, Value> pipelines = config.at("service").at("pipelines").entriesOrEmpty();
@@ -68,16 +68,25 @@ public final class ContentBranch {
                 && pipelines.entrySet().stream()
                         .allMatch(each ->
                                 ContentCheck.isBranchId(each.getKey())
-                                        ? staysInside(each.getValue())
+                                        ? staysInside(each.getValue(), config.at("processors"))
                                         : onlyFeeds(each.getValue()));
     }
 
-    private static boolean staysInside(Value pipeline) {
-        Predicate<String> isFilter = id -> id.startsWith("filter/") && ContentCheck.isBranchId(id);
+    private static boolean staysInside(Value pipeline, Value processors) {
+        Predicate<String> isFilter =
+                id ->
+                        id.startsWith("filter/")
+                                && ContentCheck.isBranchId(id)
+                                && isSilent(processors.at(id));
         return (pipeline.at("processors") instanceof Value.Null
                         || listsOnly(pipeline.at("processors"), isFilter))
                 && listsOnly(pipeline.at("receivers"), List.of(INPUT, SAMPLE)::contains)
                 && listsOnly(pipeline.at("exporters"), List.of(SAMPLE, EXPORTER)::contains);
+    }
+
+    /** With another error mode, a filter fails the real request or logs the record. */
+    private static boolean isSilent(Value filter) {
+        return filter.at("error_mode").equals(Value.of("silent"));
     }
 
     private static boolean listsOnly(Value list, Predicate<String> isAllowed) {

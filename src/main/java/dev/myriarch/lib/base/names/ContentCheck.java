@@ -60,4 +60,10 @@ public enum ContentCheck {
     public static boolean isBranchId(String id) {
         return id.endsWith("/" + NAME) || id.contains("/" + NAME + ".");
     }
+
+    /** A component of another type is the user's, whatever its name. */
+    public static boolean isBranchComponent(String id) {
+        return isBranchId(id)
+                && (id.startsWith("filter/") || id.startsWith("forward/") || id.startsWith("nop/"));
+    }
 }
