@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.analysis.contents.ContentCoverage;
 import dev.myriarch.delivery.rollout.analysis.contents.ContentDamage;
 import dev.myriarch.delivery.rollout.analysis.contents.ContentShift;
 import dev.myriarch.delivery.rollout.analysis.contents.ContentShift.Mix;
+import dev.myriarch.delivery.rollout.analysis.contents.SenderTurnover;
 import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
 import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope;
 import dev.myriarch.delivery.rollout.analysis.series.Comparison;
@@ -97,7 +98,7 @@ record ContentRule(RoundInput round, ControlGroup control) {
 
     private Optional<Symptom> symptom(
             Observation seen, ContentDamage damage, ContentSample before, ContentSample after) {
-        Mix mix = mix(seen.scope(), damage, before, after);
+        Mix mix = mix(seen, damage, before, after);
         List<Boolean> sides =
                 damage.move == ContentDamage.Move.REPLACEMENT
                         ? List.of(true, false)
@@ -132,21 +133,34 @@ record ContentRule(RoundInput round, ControlGroup control) {
     /**
      * What the changed processors discard, and what the volume has gained or lost. The change's own
      * effects count twice, because the share of the records that it selects varies. A lower volume
-     * excuses a fall only if a receiver changes, or any dip would hide a rare mask.
+     * excuses a fall only if a receiver changes or senders may have moved, or any dip would hide a
+     * rare mask.
      */
     private static Mix mix(
-            ChangeScope scope, ContentDamage damage, ContentSample before, ContentSample after) {
+            Observation seen, ContentDamage damage, ContentSample before, ContentSample after) {
+        ChangeScope scope = seen.scope();
         List<ComponentRef> editors = scope.graph().contentEditors();
         double kept = 1 - after.discardedBy(editors);
         double known = 1 - before.discardedBy(editors);
         double volume = before.rate() > 0 && after.rate() > 0 ? after.rate() / before.rate() : 1;
-        if (scope.endpoints().stream().anyMatch(ContentRule::isChangedSource)) {
-            kept = Math.min(kept, volume);
-            known = Math.min(known, 1 / volume);
+        // The restart closes a listener's connections, and a load balancer deals them out anew.
+        boolean listens = scope.endpoints().stream().anyMatch(each -> isListener(seen, each));
+        double turnover = listens ? SenderTurnover.of(before, after, SUSPECTED) : 0;
+        if (turnover > 0
+                || (listens && !Comparison.isAlike(volume, kept / known))
+                || scope.endpoints().stream().anyMatch(ContentRule::isChangedSource)) {
+            kept = Math.min(kept, Math.min(volume, 1 - turnover));
+            known = Math.min(known, Math.min(1 / volume, 1 - turnover));
         }
         return new Mix(
                 Math.min(kept * kept, damage.move.isRise() ? volume : 1),
                 Math.min(known * known, 1 / volume));
+    }
+
+    private static boolean isListener(Observation seen, ChangeScope.Endpoint endpoint) {
+        return endpoint.isShared()
+                && endpoint.name().signal() == FlowSignal.LOGS
+                && seen.before().hasTraffic(endpoint.keys());
     }
 
     private static boolean isChangedSource(ChangeScope.Endpoint endpoint) {

@@ -97,6 +97,7 @@ final class Tally {
             }
             if (!isPending) {
                 contents.add(
+                        seen.target().host(),
                         seen.before().samples(),
                         seen.history(),
                         judgement.symptoms().stream()

@@ -149,6 +149,34 @@ final class ContentRuleTest {
                         "the masking of logs on 1 of 1 agent: a share moved, but sampling noise or other traffic can explain that");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1", "1.4", "1.67"})
+    void saysWhatWasNotCheckedWhenASenderLeavesAGateway(double others) {
+        Kind sender = Kind.of(400, HOST_BIT_0, SERVICE_BIT_1, MASKED, ERROR);
+
+        Analysis analysis = run(List.of(PLAIN, sender), List.of(PLAIN.times(others)));
+
+        assertThat(damage(analysis)).isEmpty();
+        for (String property : List.of("host.name", "service.name", "masking", "severity")) {
+            assertThat(analysis.notChecked())
+                    .anyMatch(each -> each.startsWith("the " + property + " of logs on 1 of 1"));
+        }
+    }
+
+    @Test
+    void findsABrokenMaskOnAGatewayThatKeepsItsSenders() {
+        List<Kind> before = List.of(PLAIN, WEB.with(HOST_BIT_0, true), SECRETS);
+
+        assertThat(damage(run(before, all(before, each -> each.with(MASKED, false)))))
+                .containsExactly("less_masked");
+    }
+
+    @Test
+    void aDipExcusesNoBrokenMaskOnAHostWithOneName() {
+        assertThat(damage(run(USUAL, all(USUAL, each -> each.times(0.9).with(MASKED, false)))))
+                .containsExactly("less_masked");
+    }
+
     @Test
     void findsDamageBesideAFilter() {
         List<Kind> after = List.of(PLAIN.with(NO_SEVERITY, true), WEB.dropped(), SECRETS, ERRORS);
@@ -240,7 +268,7 @@ final class ContentRuleTest {
         assertThat(analysis.notChecked())
                 .containsExactly(
                         NOT_CHECKED,
-                        "the contents of logs on 1 of 3 agents: the collector does not count them",
+                        "the contents of logs on 1 of 3 agents: the collector does not count them (host-3)",
                         "the contents of logs on 1 of 3 agents: they were not counted before the change",
                         "the contents of logs on 1 of 3 agents: fewer than 50 records were sampled before or after the change");
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,8 @@ import java.util.stream.Stream;
 public final class ContentCoverage {
     /** With fewer sampled records on either side, damage to a third of them does not show. */
     static final int MIN_RECORDS = 50;
+
+    private static final int NAMED_HOSTS = 3;
 
     public enum Gap {
         NO_COUNTERS("the collector does not count them"),
@@ -38,6 +41,9 @@ public final class ContentCoverage {
 
     /** By {@link ContentDamage#property}: the agents whose share has moved without a verdict. */
     private final Map<String, Integer> undecided = new TreeMap<>();
+
+    /** The first hosts without counters, by name. */
+    private final TreeSet<String> uncounted = new TreeSet<>();
 
     private int agents;
     private int checked;
@@ -68,7 +74,8 @@ public final class ContentCoverage {
     /**
      * @param uncertain what the agent shows without a verdict
      */
-    public void add(List<FlowSample> before, List<FlowSample> after, List<Subject> uncertain) {
+    public void add(
+            String host, List<FlowSample> before, List<FlowSample> after, List<Subject> uncertain) {
         Optional<Gap> gap = gap(before, after);
         if (gap.equals(Optional.of(Gap.NO_COUNTERS)) && !hasLogs(after)) {
             return;
@@ -76,6 +83,9 @@ public final class ContentCoverage {
         agents++;
         if (gap.isPresent()) {
             gaps.merge(gap.get(), 1, Integer::sum);
+            if (gap.get() == Gap.NO_COUNTERS) {
+                name(host);
+            }
             return;
         }
         checked++;
@@ -86,7 +96,15 @@ public final class ContentCoverage {
                 .forEach(each -> undecided.merge(each, 1, Integer::sum));
     }
 
+    private void name(String host) {
+        uncounted.add(host);
+        if (uncounted.size() > NAMED_HOSTS) {
+            uncounted.pollLast();
+        }
+    }
+
     public void addAll(ContentCoverage other) {
+        other.uncounted.forEach(this::name);
         other.gaps.forEach((gap, count) -> gaps.merge(gap, count, Integer::sum));
         other.undecided.forEach(
                 (property, count) -> undecided.merge(property, count, Integer::sum));
@@ -103,7 +121,7 @@ public final class ContentCoverage {
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (gaps.getOrDefault(Gap.NO_COUNTERS, 0) < agents) {
-            gaps.forEach((gap, count) -> notes.add(note("contents", count, gap.text)));
+            gaps.forEach((gap, count) -> notes.add(note("contents", count, reason(gap, count))));
         }
         undecided.forEach((property, count) ->
                 notes.add(
@@ -112,6 +130,18 @@ public final class ContentCoverage {
                                 count,
                                 "a share moved, but sampling noise or other traffic can explain that")));
         return notes;
+    }
+
+    private String reason(Gap gap, int count) {
+        if (gap != Gap.NO_COUNTERS) {
+            return gap.text;
+        }
+        int more = count - uncounted.size();
+        return "%s (%s%s)"
+                .formatted(
+                        gap.text,
+                        String.join(", ", uncounted),
+                        more > 0 ? " and " + more + " more" : "");
     }
 
     private String note(String what, int count, String why) {
