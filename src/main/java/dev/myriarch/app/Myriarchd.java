@@ -1,6 +1,5 @@
 package dev.myriarch.app;
 
-import dev.myriarch.app.observe.JournalPriorities;
 import dev.myriarch.app.cli.AuthCommand;
 import dev.myriarch.app.cli.DropOldOffersCommand;
 import dev.myriarch.app.cli.HealthcheckCommand;
@@ -14,6 +13,7 @@ import dev.myriarch.app.cli.SigningKeyCommand;
 import dev.myriarch.app.cli.StopChangesCommand;
 import dev.myriarch.app.dev.DevCommand;
 import dev.myriarch.app.observe.FatalErrorHandler;
+import dev.myriarch.app.observe.JournalPriorities;
 import dev.myriarch.app.observe.LogSetup;
 import dev.myriarch.app.observe.ShutdownSafeLogManager;
 import dev.myriarch.app.observe.TextLogFormatter;

@@ -1,12 +1,12 @@
 package dev.myriarch.app.cli;
 
-import dev.myriarch.lib.http.tls.DefaultCas;
-import dev.myriarch.lib.http.tls.TlsContexts;
 import dev.myriarch.app.observe.TextLogFormatter;
 import dev.myriarch.lib.base.Brand;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.http.client.UpgradeClient;
+import dev.myriarch.lib.http.tls.DefaultCas;
 import dev.myriarch.lib.http.tls.PemFile;
+import dev.myriarch.lib.http.tls.TlsContexts;
 import dev.myriarch.lib.http.tls.TlsFileException;
 import dev.myriarch.lib.websocket.WebSocket;
 import dev.myriarch.lib.websocket.WebSocketClient;

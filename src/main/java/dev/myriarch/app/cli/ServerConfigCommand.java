@@ -1,10 +1,10 @@
 package dev.myriarch.app.cli;
 
-import dev.myriarch.app.setup.SettingsCheck;
 import dev.myriarch.app.observe.TextLogFormatter;
 import dev.myriarch.app.serverconfig.ConfigLoader;
 import dev.myriarch.app.serverconfig.Mode;
 import dev.myriarch.app.settings.ConfigFiles;
+import dev.myriarch.app.setup.SettingsCheck;
 import dev.myriarch.lib.settings.ConfigException;
 import dev.myriarch.lib.yaml.CanonicalYaml;
 import java.nio.charset.StandardCharsets;

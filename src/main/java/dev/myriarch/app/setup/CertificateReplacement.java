@@ -1,6 +1,5 @@
 package dev.myriarch.app.setup;
 
-import java.security.cert.X509Certificate;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.http.tls.CaBundle;
@@ -8,6 +7,7 @@ import dev.myriarch.lib.http.tls.CertifiedKey;
 import dev.myriarch.lib.http.tls.DefaultCas;
 import dev.myriarch.lib.settings.SettingsYaml;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Matcher;

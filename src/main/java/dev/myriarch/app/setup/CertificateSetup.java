@@ -1,17 +1,17 @@
 package dev.myriarch.app.setup;
 
-import java.util.Optional;
-import dev.myriarch.lib.http.tls.DefaultCas;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.http.tls.CaBundle;
 import dev.myriarch.lib.http.tls.CertifiedKey;
+import dev.myriarch.lib.http.tls.DefaultCas;
 import dev.myriarch.lib.http.tls.TlsContexts;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,13 +1,13 @@
 package dev.myriarch.app.setup;
 
-import java.util.List;
-import java.util.stream.Stream;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.output.ControlCharacters;
 import dev.myriarch.lib.json.Json;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes the text of a new server's settings. Pure.

@@ -1,6 +1,5 @@
 package dev.myriarch.app.setup;
 
-import picocli.CommandLine;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.lib.http.tls.CertifiedKey;
 import dev.myriarch.lib.http.tls.TlsFileException;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

@@ -1,6 +1,5 @@
 package dev.myriarch.app.setup;
 
-import java.util.List;
 import dev.myriarch.app.module.RepositorySources;
 import dev.myriarch.app.serverconfig.Config;
 import dev.myriarch.app.serverconfig.ConfigLoader;
@@ -13,6 +12,7 @@ import dev.myriarch.fleet.gitops.sync.RepositorySource;
 import dev.myriarch.lib.outbound.Outbound;
 import dev.myriarch.lib.settings.ConfigException;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,6 +1,5 @@
 package dev.myriarch.app.setup;
 
-import java.util.ArrayList;
 import dev.myriarch.app.observe.TextLogFormatter;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.delivery.hostsecret.SecretReading;
@@ -9,6 +8,7 @@ import dev.myriarch.lib.base.SecretText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.myriarch.app.setup;
 
-import java.util.regex.Pattern;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.SecretText;
@@ -18,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.temporary;
 
-import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
@@ -10,6 +9,7 @@ import dev.myriarch.fleet.blueprint.render.UnprocessedPaths;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.lib.base.names.RetryCopy;
 import dev.myriarch.lib.base.pipelines.Pipelines;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.myriarch.fleet.dataflow;
 
-import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.lib.base.Glob;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.lib.base.pipelines.Pipelines;
 import java.time.Duration;
 import java.util.List;

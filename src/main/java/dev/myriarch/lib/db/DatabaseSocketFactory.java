@@ -1,8 +1,8 @@
 package dev.myriarch.lib.db;
 
-import dev.myriarch.lib.http.tls.DefaultCas;
 import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.lib.http.tls.CertifiedKey;
+import dev.myriarch.lib.http.tls.DefaultCas;
 import dev.myriarch.lib.http.tls.PemFile;
 import dev.myriarch.lib.http.tls.TlsFileException;
 import java.io.IOException;

@@ -1,10 +1,9 @@
 package dev.myriarch.lib.outbound;
 
-import dev.myriarch.lib.http.tls.CaBundle;
-import dev.myriarch.lib.http.tls.DefaultCas;
-import java.util.function.Supplier;
 import dev.myriarch.lib.http.net.Cidr;
 import dev.myriarch.lib.http.net.Deadline;
+import dev.myriarch.lib.http.tls.CaBundle;
+import dev.myriarch.lib.http.tls.DefaultCas;
 import dev.myriarch.lib.outbound.OutboundException.Kind;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**

@@ -1,8 +1,5 @@
 package dev.myriarch.myrctl.collector;
 
-import java.util.stream.Stream;
-import dev.myriarch.lib.base.names.ContentCheck;
-import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.render.RenderRequest;
@@ -17,6 +14,8 @@ import dev.myriarch.fleet.gitops.validate.SelectorAgent;
 import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ContentBranch;
+import dev.myriarch.lib.base.names.ContentCheck;
 import dev.myriarch.lib.base.names.LocalPlatform;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
@@ -32,6 +31,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Lets real collectors validate each distinct configuration that the fleets render for the sample

@@ -1,6 +1,5 @@
 package dev.myriarch.myrctl.fix;
 
-import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.collector.RestartCost;
 import dev.myriarch.fleet.blueprint.render.RenderRequest.AgentContext;
@@ -10,6 +9,7 @@ import dev.myriarch.fleet.blueprint.render.RenderedStep;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.fix.ComponentRenaming.Rename;

@@ -1,6 +1,5 @@
 package dev.myriarch.myrctl.repo;
 
-import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.ParameterValue;
 import dev.myriarch.fleet.blueprint.render.RenderRequest;
@@ -9,6 +8,7 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.collector.CollectorProgram;

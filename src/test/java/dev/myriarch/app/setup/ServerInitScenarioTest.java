@@ -1,6 +1,5 @@
 package dev.myriarch.app.setup;
 
-import dev.myriarch.testing.SigningAuthority;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.app.cli.CommandRun;
@@ -16,6 +15,7 @@ import dev.myriarch.testing.Await;
 import dev.myriarch.testing.GitHttpServer;
 import dev.myriarch.testing.GitRepository;
 import dev.myriarch.testing.ListenPorts;
+import dev.myriarch.testing.SigningAuthority;
 import dev.myriarch.testing.SshServer;
 import dev.myriarch.testing.TestCertificate;
 import java.io.IOException;

@@ -2,17 +2,16 @@ package dev.myriarch.bench.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.OptionalInt;
-import dev.myriarch.testing.SupervisorFile;
-import dev.myriarch.lib.base.names.ContentCheck;
-import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ContentBranch;
+import dev.myriarch.lib.base.names.ContentCheck;
 import dev.myriarch.lib.base.names.RetryCopy;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.CommandRun;
+import dev.myriarch.testing.SupervisorFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 
 /** An element of {@code cases.yaml}, and the collector's configurations for it. */
 record StepsCase(Value definition) {

@@ -1,7 +1,7 @@
 package dev.myriarch.bench.verdicts;
 
-import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.testing.InitPolicy;

@@ -2,20 +2,20 @@ package dev.myriarch.delivery.temporary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.myriarch.lib.base.names.ContentCheck;
-import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
 import dev.myriarch.fleet.blueprint.render.RequiredProcessor;
 import dev.myriarch.fleet.blueprint.render.SelfTelemetry;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ContentBranch;
+import dev.myriarch.lib.base.names.ContentCheck;
 import dev.myriarch.lib.base.names.RetryCopy;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,6 @@ package dev.myriarch.fleet.gitops;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.myriarch.fleet.blueprint.render.Provenance;
 import dev.myriarch.delivery.pipeline.PipelineReader;
 import dev.myriarch.delivery.rollout.analysis.scope.ChangeScopes;
 import dev.myriarch.delivery.rollout.graph.GraphDiff;
@@ -15,6 +14,7 @@ import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.collector.CollectorConfig;
 import dev.myriarch.fleet.blueprint.collector.ComponentFields;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
+import dev.myriarch.fleet.blueprint.render.Provenance;
 import dev.myriarch.fleet.blueprint.render.RenderRequest.AgentContext;
 import dev.myriarch.fleet.blueprint.render.RenderResult.Rendered;
 import dev.myriarch.fleet.gitops.model.Snapshot;

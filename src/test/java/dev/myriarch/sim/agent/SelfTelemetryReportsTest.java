@@ -3,15 +3,15 @@ package dev.myriarch.sim.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.myriarch.fleet.assignment.FleetRenderer;
-import dev.myriarch.lib.base.names.ContentCheck;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
+import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.blueprint.render.RenderRequest.AgentContext;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ContentCheck;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.testing.TestRepository;
 import java.io.IOException;

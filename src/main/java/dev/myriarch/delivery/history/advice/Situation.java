@@ -13,8 +13,8 @@ import dev.myriarch.lib.base.output.ShellWords;
 import dev.myriarch.platform.domain.FleetScope;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A reason in a fleet, as one caller sees it. Builds the answers and their commands. Pure. */
 record Situation(

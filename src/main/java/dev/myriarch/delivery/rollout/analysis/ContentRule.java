@@ -1,11 +1,11 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
 import dev.myriarch.delivery.rollout.analysis.contents.ContentCoverage;
 import dev.myriarch.delivery.rollout.analysis.contents.ContentDamage;
 import dev.myriarch.delivery.rollout.analysis.contents.ContentShift;
 import dev.myriarch.delivery.rollout.analysis.contents.ContentShift.Mix;
 import dev.myriarch.delivery.rollout.analysis.contents.SenderTurnover;
-import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
 import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope;
 import dev.myriarch.delivery.rollout.analysis.series.Comparison;
 import dev.myriarch.delivery.rollout.analysis.series.ContentSample;

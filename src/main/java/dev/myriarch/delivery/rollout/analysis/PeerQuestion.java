@@ -1,8 +1,8 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.analysis.contents.ContentDamage;
-import dev.myriarch.lib.base.names.ContentCheck;
 import dev.myriarch.delivery.rollout.analysis.series.SeriesKey;
+import dev.myriarch.lib.base.names.ContentCheck;
 import java.util.Optional;
 
 /**

@@ -1,9 +1,9 @@
 package dev.myriarch.delivery.rollout.analysis;
 
-import dev.myriarch.delivery.rollout.analysis.contents.ContentCoverage;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.analysis.contents.ContentCoverage;
 import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope;
 import dev.myriarch.delivery.rollout.analysis.scope.ChangeScopes;
 import dev.myriarch.delivery.rollout.analysis.scope.CountedChange;

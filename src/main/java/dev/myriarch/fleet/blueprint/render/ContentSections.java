@@ -1,18 +1,18 @@
 package dev.myriarch.fleet.blueprint.render;
 
-import dev.myriarch.fleet.blueprint.collector.ComponentKind;
-import dev.myriarch.fleet.blueprint.collector.ComponentSet;
 import dev.myriarch.fleet.blueprint.ConfigNode;
 import dev.myriarch.fleet.blueprint.ConfigNode.ListNode;
 import dev.myriarch.fleet.blueprint.ConfigNode.MapNode;
 import dev.myriarch.fleet.blueprint.Finding;
+import dev.myriarch.fleet.blueprint.Origin;
+import dev.myriarch.fleet.blueprint.collector.ComponentKind;
+import dev.myriarch.fleet.blueprint.collector.ComponentSet;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.lib.base.names.ContentCheck;
 import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.base.pipelines.Pipelines.Pipeline;
 import dev.myriarch.platform.domain.IssueCode;
-import dev.myriarch.fleet.blueprint.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

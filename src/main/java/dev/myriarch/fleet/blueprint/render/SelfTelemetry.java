@@ -1,10 +1,10 @@
 package dev.myriarch.fleet.blueprint.render;
 
-import java.util.OptionalInt;
 import dev.myriarch.fleet.blueprint.Origin;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * How the collectors of a fleet report their own metrics and logs: {@code spec.selfTelemetry}.

@@ -1,6 +1,5 @@
 package dev.myriarch.fleet.dataflow.api;
 
-import dev.myriarch.platform.gen.LogContentsDto;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.ByteKey;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
@@ -31,6 +30,7 @@ import dev.myriarch.platform.gen.FlowAgentDto;
 import dev.myriarch.platform.gen.FlowOverviewDto;
 import dev.myriarch.platform.gen.FlowPointDto;
 import dev.myriarch.platform.gen.FlowSeriesDto;
+import dev.myriarch.platform.gen.LogContentsDto;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.Query;
 import java.time.Duration;

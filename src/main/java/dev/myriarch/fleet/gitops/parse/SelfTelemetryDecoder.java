@@ -1,6 +1,5 @@
 package dev.myriarch.fleet.gitops.parse;
 
-import java.util.OptionalInt;
 import dev.myriarch.fleet.blueprint.render.SelfTelemetry;
 import dev.myriarch.fleet.gitops.model.Issues;
 import dev.myriarch.fleet.gitops.model.TextForm;
@@ -9,6 +8,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Reads {@code spec.selfTelemetry} of a fleet. */
 final class SelfTelemetryDecoder {

@@ -1,7 +1,7 @@
 package dev.myriarch.lib.base.pipelines;
 
-import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.lib.base.names.ExportNames;
 import dev.myriarch.lib.base.names.RetryCopy;
 import java.util.ArrayList;

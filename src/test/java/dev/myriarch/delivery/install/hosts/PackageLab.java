@@ -5,19 +5,19 @@ import com.sun.net.httpserver.HttpHandlers;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import com.sun.net.httpserver.SimpleFileServer;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.util.Optional;
 import dev.myriarch.testing.DebugBackend;
 import dev.myriarch.testing.GitHttpServer;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.TestCertificate;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * What a reader of docs/operate/own-server.md starts with: Debian machines with apt and sudo, an

@@ -1,12 +1,12 @@
 package dev.myriarch.delivery.install.hosts;
 
-import java.util.Optional;
 import static dev.myriarch.delivery.install.hosts.HostTasks.passed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.testing.Await;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** A server from the deb, operated with the commands of docs/operate/own-server.md. */
 record PackagedServer(Machine machine, PackageLab company) {

@@ -1,6 +1,5 @@
 package dev.myriarch.fleet.dataflow.otlp;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static dev.myriarch.fleet.dataflow.FlowReports.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -36,6 +35,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files in {@code self-telemetry} are request bodies of real collectors, 4 s apart. */
 class OtlpRequestParserTest {

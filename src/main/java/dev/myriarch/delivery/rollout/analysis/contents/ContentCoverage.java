@@ -1,7 +1,7 @@
 package dev.myriarch.delivery.rollout.analysis.contents;
 
-import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.analysis.series.ContentSample;
+import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.fleet.dataflow.FlowSample;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.lib.base.Plural;
