@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.VersionRef;
 import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
+
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ record Batch(Order order, List<Update> updates) {
      * @param parameters {@code spec.update.params} of the fleet
      * @param isBack whether they go back to what they had before the rollout
      * @param isMove whether they change their distribution
+     * @param from the version that the rollout was planned to replace
      * @param replacesNewer whether the rollout's approval covers hosts with a newer version
      */
     record Order(
@@ -41,6 +43,7 @@ record Batch(Order order, List<Update> updates) {
             Value.Mapping parameters,
             boolean isBack,
             boolean isMove,
+            String from,
             boolean replacesNewer) {
         Order {
             Objects.requireNonNull(rollout, "rollout");

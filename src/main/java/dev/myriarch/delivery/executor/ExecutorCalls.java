@@ -21,6 +21,7 @@ import dev.myriarch.delivery.rollout.engine.RollbackRules;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.platform.domain.AgentId;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -320,6 +321,7 @@ public final class ExecutorCalls implements EffectDispatcher, AutoCloseable {
                         !wanted.version().equals(rollout.change().to())
                                 || !distribution.equals(notes.distribution()),
                         wanted.distribution().isPresent(),
+                        rollout.change().from(),
                         RolloutFlag.REPLACES_NEWER.isOn(rollout)),
                 updates.stream()
                         .flatMap(each ->

@@ -15,6 +15,7 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.platform.domain.AgentId;
+
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -72,8 +73,10 @@ record HostPackageLauncher(
         if (target instanceof HostTarget.Wanted wanted
                 && wanted.version().equals(order.version())) {
             if (!order.replacesNewer()) {
+                // Release 0.4.0 recorded a replaced version only in the rollout.
                 Predicate<String> isNewer =
-                        packages.newerVersions(fleet.orElseThrow(), hostPackage);
+                        packages.newerVersions(fleet.orElseThrow(), hostPackage)
+                                .and(version -> !version.equals(order.from()));
                 hosts.values().stream()
                         .filter(host ->
                                 isNewer.test(HostState.of(host.updater()).installed(hostPackage)))
