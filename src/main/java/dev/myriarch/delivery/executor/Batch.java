@@ -4,7 +4,6 @@ import dev.myriarch.delivery.rollout.VersionRef;
 import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
-
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -21,7 +21,6 @@ import dev.myriarch.delivery.rollout.engine.RollbackRules;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.platform.domain.AgentId;
-
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

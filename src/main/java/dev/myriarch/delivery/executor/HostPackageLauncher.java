@@ -15,7 +15,6 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.platform.domain.AgentId;
-
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
