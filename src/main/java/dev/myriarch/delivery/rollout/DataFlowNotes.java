@@ -36,6 +36,9 @@ public final class DataFlowNotes {
     /** Annotation: the fleet's report interval when the rollout was created. */
     private static final String INTERVAL = "selfTelemetryInterval";
 
+    /** Annotation: the fleet had {@code selfTelemetry.contents} when the rollout was created. */
+    private static final String CONTENTS = "selfTelemetryContents";
+
     private static final String REMOVES_CHECK =
             "the change removes self-telemetry and alters a pipeline";
 
@@ -46,7 +49,14 @@ public final class DataFlowNotes {
         Map<String, Value> entries = new LinkedHashMap<>(annotations.entries());
         fleet.selfTelemetry()
                 .ifPresent(own -> entries.put(INTERVAL, Value.of(own.interval().toString())));
+        fleet.selfTelemetry()
+                .filter(own -> own.contentsOneIn().isPresent())
+                .ifPresent(_ -> entries.put(CONTENTS, Value.of(true)));
         return new Value.Mapping(entries);
+    }
+
+    public static boolean expectsContentCounters(Rollout rollout) {
+        return rollout.annotations().at(CONTENTS).equals(Value.of(true));
     }
 
     /** Empty if the fleet had no self-telemetry, or an earlier release created the rollout. */

@@ -237,7 +237,7 @@ final class Round {
     private List<String> notChecked(
             List<CheckFinding> findings, List<TrialHosts.Unproven> unproven) {
         List<String> notes = new ArrayList<>(changes.notChecked(tally.contents().hasEvidence()));
-        notes.addAll(tally.contents().notes());
+        notes.addAll(tally.contents().notes(source.expectsContentCounters()));
         if (expectations.values().stream().anyMatch(Expectations::declaresRangeOfFalls)) {
             notes.add(
                     "which items are dropped: a host can lose a whole service and stay within the declared range");

@@ -322,6 +322,11 @@ public record AnalysisSourcePg(
     }
 
     @Override
+    public boolean expectsContentCounters() {
+        return DataFlowNotes.expectsContentCounters(rollout);
+    }
+
+    @Override
     public List<AgentId> members(List<AgentId> agents) {
         return jdbc.list(
                 "SELECT id AS agent_id FROM agents WHERE id = ANY (?) AND fleet_name = ?",

@@ -65,6 +65,24 @@ final class PipelineChangesPgTest {
         }
     }
 
+    @Test
+    void saysThatContentsWereNotCheckedWhenTheFleetAsksForCountersAndNoHostHasThem() {
+        String contents = "selfTelemetry: {enabled: true, contents: {}}";
+        try (var fleet =
+                new ReportingFleet(
+                        2, "waves: [{name: all, percent: 100}]", contents, Rates.HEALTHY)) {
+            fleet.commit("next", contents);
+            Rollout rollout = fleet.runUntilStopped();
+
+            assertThat(rollout.state().status()).isEqualTo(RolloutStatus.COMPLETED);
+            assertThat(rollout.analysis().orElseThrow().notChecked())
+                    .singleElement()
+                    .asString()
+                    .startsWith(
+                            "the contents of logs on 2 of 2 agents: the collector does not count them (");
+        }
+    }
+
     private static ReportingFleet fleet(String onUndeclaredEffect) {
         String policy =
                 "waves: [{name: canary, count: 1}, {name: all, percent: 100}]\ndataFlow: {onUndeclaredEffect: %s}"

@@ -117,10 +117,13 @@ public final class ContentCoverage {
         return checked > 0;
     }
 
-    /** Empty if no agent has counters, as in a fleet without the setting. */
-    public List<String> notes() {
+    /**
+     * @param areExpected whether the fleet asks for counters. If not, and no agent has any, there
+     *     is no note
+     */
+    public List<String> notes(boolean areExpected) {
         List<String> notes = new ArrayList<>();
-        if (gaps.getOrDefault(Gap.NO_COUNTERS, 0) < agents) {
+        if (areExpected || gaps.getOrDefault(Gap.NO_COUNTERS, 0) < agents) {
             gaps.forEach((gap, count) -> notes.add(note("contents", count, reason(gap, count))));
         }
         undecided.forEach((property, count) ->

@@ -49,6 +49,11 @@ public interface AnalysisSource {
         return true;
     }
 
+    /** Whether the fleet has {@code selfTelemetry.contents}, which a collector may not support. */
+    default boolean expectsContentCounters() {
+        return false;
+    }
+
     /** The agents of the fleet that are dropping data. */
     default Set<AgentId> dropping() {
         return Set.of();
