@@ -6,6 +6,7 @@ import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.graph.GraphChange;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import dev.myriarch.lib.base.Sha256;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -41,12 +42,21 @@ final class GraphRule {
     }
 
     private static Stream<Symptom> changes(Observation seen, List<GraphChange> all, Instant since) {
+        List<GraphChange> losses = seen.scope().graph().maskingLosses();
         return all.stream()
                 .filter(each ->
                         !seen.expectations()
                                 .allows(each.component(), each.signal(), each.declaration().type()))
                 .map(each ->
-                        symptom(seen, each.declaration(), each.kind().text(), each.text(), since));
+                        symptom(
+                                seen,
+                                subject(
+                                        each.declaration(),
+                                        each.kind().text(),
+                                        losses.contains(each) ? Sha256.hex(each.text()) : ""),
+                                each.declaration(),
+                                each.text(),
+                                since));
     }
 
     /** A new receiver raises input and output alike, so no comparison of the two finds it. */
@@ -77,21 +87,26 @@ final class GraphRule {
                         && !seen.after().hasTraffic(Set.of(receiver));
         return symptom(
                 seen,
+                subject(effect, "new_source", ""),
                 isIdle ? effect.possiblyIdle() : effect,
-                "new_source",
                 "the new receiver %s adds %s"
                         .formatted(receiver.component().id(), receiver.signal().text()),
                 seen.target().startedAt());
     }
 
+    private static Subject subject(DeclaredEffect effect, String detail, String maskingLoss) {
+        return new Subject(
+                FindingCode.PIPELINE_CHANGED,
+                Optional.of(effect.component()),
+                effect.signal(),
+                detail,
+                maskingLoss);
+    }
+
     private static Symptom symptom(
-            Observation seen, DeclaredEffect effect, String detail, String text, Instant since) {
+            Observation seen, Subject subject, DeclaredEffect effect, String text, Instant since) {
         return new Symptom(
-                new Subject(
-                        FindingCode.PIPELINE_CHANGED,
-                        Optional.of(effect.component()),
-                        effect.signal(),
-                        detail),
+                subject,
                 Symptom.Grade.PAUSE,
                 text + "; " + seen.expectations().matchingDeclaration(effect),
                 since,

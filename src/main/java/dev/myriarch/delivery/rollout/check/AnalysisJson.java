@@ -131,6 +131,9 @@ public final class AnalysisJson {
                 });
         subject.signal().ifPresent(each -> entries.put("signal", Value.of(each.text())));
         entries.put("detail", Value.of(detailPrefix(subject.code()) + subject.detail()));
+        if (!subject.maskingLoss().isEmpty()) {
+            entries.put("maskingLoss", Value.of(subject.maskingLoss()));
+        }
         entries.put("severity", Value.of(finding.severity().text()));
         entries.put("text", Value.of(finding.text()));
         entries.put("wave", Value.of(finding.extent().wave()));
@@ -169,7 +172,8 @@ public final class AnalysisJson {
                                 .flatMap(FlowComponentKind::parse)
                                 .map(kind -> new ComponentRef(kind, stored.text("component"))),
                         stored.optionalText("signal").flatMap(FlowSignal::parse),
-                        detail.substring(detailPrefix(code).length())),
+                        detail.substring(detailPrefix(code).length()),
+                        stored.optionalText("maskingLoss").orElse("")),
                 CheckFinding.Severity.valueOf(constant(stored, "severity")),
                 stored.text("text"),
                 new CheckFinding.Extent(

@@ -9,12 +9,23 @@ import java.util.Optional;
  * What a {@link CheckFinding} is about. It is the same on all agents and in all waves.
  *
  * @param detail tells apart findings about one component, such as two warnings; may be empty
+ * @param maskingLoss a hash of what a processor no longer masks, so that an acceptance covers no
+ *     other loss; empty for other findings. It is not part of the {@link #id}
  */
 public record Subject(
         FindingCode code,
         Optional<ComponentRef> component,
         Optional<FlowSignal> signal,
-        String detail) {
+        String detail,
+        String maskingLoss) {
+
+    public Subject(
+            FindingCode code,
+            Optional<ComponentRef> component,
+            Optional<FlowSignal> signal,
+            String detail) {
+        this(code, component, signal, detail, "");
+    }
 
     public static Subject of(FindingCode code, ComponentSignal key) {
         return new Subject(code, Optional.of(key.component()), Optional.of(key.signal()), "");
