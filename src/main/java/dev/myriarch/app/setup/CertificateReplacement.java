@@ -4,7 +4,6 @@ import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.http.tls.CaBundle;
 import dev.myriarch.lib.http.tls.CertifiedKey;
-import dev.myriarch.lib.http.tls.DefaultCas;
 import dev.myriarch.lib.settings.SettingsYaml;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -53,8 +52,11 @@ final class CertificateReplacement {
     private static void requireTrusted(SettingsDirectory directory, CertifiedKey renewed) {
         Path file = directory.path(SetupFile.CA);
         boolean isPrivate = directory.has(SetupFile.CA);
-        if (!(isPrivate ? CaBundle.read(file) : DefaultCas.withSystem())
-                .verifies(renewed.chain())) {
+        boolean isTrusted =
+                isPrivate
+                        ? CaBundle.read(file).verifies(renewed.chain())
+                        : ServerCertificates.hasPublicCa(renewed);
+        if (!isTrusted) {
             throw new StartupException(
                     "it has no chain to %s: append its intermediates, or if the hosts already trust its CA, add that to %s"
                             .formatted(isPrivate ? "the server's CA" : "a public CA", file));

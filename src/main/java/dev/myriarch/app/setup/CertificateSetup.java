@@ -4,7 +4,6 @@ import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.http.tls.CaBundle;
 import dev.myriarch.lib.http.tls.CertifiedKey;
-import dev.myriarch.lib.http.tls.DefaultCas;
 import dev.myriarch.lib.http.tls.TlsContexts;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -97,8 +96,7 @@ final class CertificateSetup {
                                     certificate.toAbsolutePath().normalize(),
                                     key.toAbsolutePath().normalize()));
             ServerCertificates.requireValidFor(host, server.certificate(), now);
-            // Not the system's CAs: a host may lack a private one that this machine trusts.
-            if (caFile != null || !DefaultCas.ofJava().verifies(server.chain())) {
+            if (caFile != null || !ServerCertificates.hasPublicCa(server)) {
                 files.put(SetupFile.CA, requireIssuer(askForCa(dialog), server));
             }
         }

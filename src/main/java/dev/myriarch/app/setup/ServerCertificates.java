@@ -6,6 +6,7 @@ import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.http.tls.CaBundle;
 import dev.myriarch.lib.http.tls.CertifiedKey;
+import dev.myriarch.lib.http.tls.DefaultCas;
 import dev.myriarch.lib.http.tls.PemFile;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -52,6 +53,11 @@ final class ServerCertificates {
                     "it is valid only from %s to %s: renew it, or correct this machine's clock"
                             .formatted(start, end));
         }
+    }
+
+    /** Not by the system's CAs: a host may lack a private one that this machine trusts. */
+    static boolean hasPublicCa(CertifiedKey server) {
+        return DefaultCas.ofJava().verifies(server.chain());
     }
 
     /** The DNS names and IP addresses. Clients ignore an address that is listed as a DNS name. */

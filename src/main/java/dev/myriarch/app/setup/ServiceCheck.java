@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Runs {@code config validate} in a {@link CheckUnit}. So systemd applies its own rules, including
@@ -45,10 +46,8 @@ final class ServiceCheck {
         if (!Files.isWritable(SystemdControl.RUNTIME_UNITS)) {
             return new Outcome.NotPossible("that needs root");
         }
-        // As before a start of the server. Its drop-in would replace the LoadCredential= lines of
-        // an operator's own unit, which does not want it.
-        if (SystemdControl.property(SERVICE, "Wants").contains(CREDENTIALS)) {
-            var _ = SystemdControl.systemctl("start", CREDENTIALS);
+        for (String unit : unitsToStartFirst(SystemdControl.property(SERVICE, "Wants"))) {
+            var _ = SystemdControl.systemctl("start", unit);
         }
         try {
             // Only root can read them, because the unit can have secrets in Environment=.
@@ -87,6 +86,16 @@ final class ServiceCheck {
         } catch (IOException e) {
             return new Outcome.NotPossible(e.toString());
         }
+    }
+
+    /**
+     * As before a start of the server. The drop-in that the credentials unit writes would replace
+     * the LoadCredential= lines of an operator's own unit, which does not want it.
+     *
+     * @param wants the service's Wants=
+     */
+    static List<String> unitsToStartFirst(String wants) {
+        return Stream.of(wants.split(" ", -1)).filter(CREDENTIALS::equals).toList();
     }
 
     /** This program rather than the unit's, so that a new version can check before an upgrade. */

@@ -2,6 +2,7 @@ package dev.myriarch.app.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.app.Myriarchd;
 import dev.myriarch.app.cli.CommandRun;
 import dev.myriarch.app.server.ProductionServer;
 import dev.myriarch.app.serverconfig.Config;
@@ -15,6 +16,7 @@ import dev.myriarch.testing.Await;
 import dev.myriarch.testing.GitHttpServer;
 import dev.myriarch.testing.GitRepository;
 import dev.myriarch.testing.ListenPorts;
+import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.SigningAuthority;
 import dev.myriarch.testing.SshServer;
 import dev.myriarch.testing.TestCertificate;
@@ -305,6 +307,32 @@ final class ServerInitScenarioTest {
                 etc().resolve("myriarch.yaml"),
                 read("myriarch.yaml").replace("secrets/tls.crt", "other.crt"));
         assertThat(renew(renewed).err()).contains("the server would not use it");
+    }
+
+    @Test
+    void renewalFromACaThatOnlyThisMachineTrustsIsRejectedAsByInit() throws IOException {
+        succeeds();
+        Files.delete(etc().resolve("ca.crt"));
+        Map<Path, String> before = files();
+        TestCertificate renewed = COMPANY.issueFor("localhost");
+        List<String> command =
+                List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Myriarchd.class.getName(),
+                        "renew-certificate",
+                        "--dir=" + etc(),
+                        "--cert-file=" + input(renewed.pem()),
+                        "--key-file=" + input(renewed.keyPem()));
+
+        try (ProcessUnderTest hook =
+                ProcessUnderTest.start(
+                        command, folder, Map.of("SSL_CERT_FILE", input(COMPANY.pem())))) {
+            assertThat(hook.awaitEnd(Duration.ofMinutes(2))).isOne();
+            assertThat(hook.errors()).anyMatch(line -> line.contains("no chain to a public CA"));
+        }
+        assertThat(files()).isEqualTo(before);
     }
 
     private CommandRun renew(TestCertificate certificate) throws IOException {

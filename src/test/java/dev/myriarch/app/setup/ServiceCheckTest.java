@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +70,21 @@ final class ServiceCheckTest {
                         "migrate",
                         "Group=root",
                         "WantedBy");
+    }
+
+    @Test
+    void startsTheCredentialsUnitForThePackagedUnitButNotForAnOperatorsOwn() throws IOException {
+        String packaged =
+                Files.readAllLines(Path.of("deploy/systemd/myriarchd.service")).stream()
+                        .filter(line -> line.startsWith("Wants="))
+                        .map(line -> line.substring("Wants=".length()))
+                        .collect(Collectors.joining(" "));
+
+        assertThat(ServiceCheck.unitsToStartFirst(packaged))
+                .containsExactly("myriarchd-credentials.service");
+        assertThat(ServiceCheck.unitsToStartFirst("")).isEmpty();
+        assertThat(ServiceCheck.unitsToStartFirst("tmp.mount own-myriarchd-credentials.service"))
+                .isEmpty();
     }
 
     @Test
