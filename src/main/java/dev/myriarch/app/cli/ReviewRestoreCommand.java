@@ -148,6 +148,9 @@ public final class ReviewRestoreCommand implements Callable<Integer> {
         } else if (check == MoveCheck.NO_EVIDENCE) {
             print(
                     "warning: cannot check that the copy lacks nothing, because artifacts.dir here has no record of its state");
+            print(
+                    "If the server ran after the dump, hosts and tokens that were revoked since work again. Then review it as a restore:");
+            reviewChoices().lines().forEach(this::print);
         }
         print(review.confirmPlannedMove(acceptsLostChanges));
         return 0;

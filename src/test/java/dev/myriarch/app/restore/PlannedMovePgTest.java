@@ -76,7 +76,11 @@ final class PlannedMovePgTest {
         replicas.remove("a");
         // A new pod, which holds.
         replicas.heartbeat("b", "1", true, 0, store.read().readAt().plusSeconds(1));
-        assertThat(move(0, "--dry-run")).contains("warning: cannot check");
+        assertThat(move(0, "--dry-run"))
+                .contains(
+                        "warning: cannot check",
+                        "If the server ran after the dump",
+                        "--log myriarchd.log");
 
         saveOnDisk(ahead(0));
 
