@@ -35,7 +35,12 @@ try {
   $archive = Join-Path $dir $P.Bundle
   Write-Host "Getting the installer from $($P.Server)"
   try { Invoke-WebRequest -UseBasicParsing -MaximumRedirection 0 -Headers @{ Authorization = "Bearer $token" } -Uri "$($P.Server)/api/v1/install/bundles/$($P.Bundle)" -OutFile $archive }
-  catch { Stop-Install 'download_failed' "the installer could not be downloaded from $($P.Server): $($_.Exception.Message)" }
+  catch {
+    $status = $_.Exception.Response.StatusCode
+    if ($status -eq 401) { Stop-Install 'download_failed' 'the server rejected the enrollment token: create a new one' }
+    if ($status -eq 503) { Stop-Install 'download_failed' 'the server is unavailable (status 503), as it is until a restore has been reviewed: see its log' }
+    Stop-Install 'download_failed' "the installer could not be downloaded from $($P.Server): $($_.Exception.Message)"
+  }
   if (-not (Test-Path -LiteralPath $archive)) { Stop-Install 'download_failed' "the installer could not be downloaded from $($P.Server)" }
   if ((Get-FileHash -LiteralPath $archive -Algorithm SHA256).Hash -ne $P.Sha256) { Stop-Install 'checksum_mismatch' 'the installer does not match the checksum in this command: copy the command again' }
   $bundle = Join-Path $dir 'bundle'

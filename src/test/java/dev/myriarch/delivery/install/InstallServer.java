@@ -63,6 +63,9 @@ final class InstallServer implements AutoCloseable {
     /** The response of the route for host secrets. */
     volatile String secrets = "none\n";
 
+    /** The status for a file that does not exist. */
+    volatile int missingFileStatus = 404;
+
     InstallServer() throws IOException {
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(
@@ -285,7 +288,10 @@ final class InstallServer implements AutoCloseable {
                 return;
             }
             byte[] content = files.get(path);
-            send(exchange, content == null ? 404 : 200, content == null ? new byte[1] : content);
+            send(
+                    exchange,
+                    content == null ? missingFileStatus : 200,
+                    content == null ? new byte[1] : content);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.install;
 import dev.myriarch.delivery.install.LinuxInstaller.Result;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.testing.ProcessUnderTest;
+import dev.myriarch.testing.Skip;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,14 +19,14 @@ import java.util.stream.Stream;
  * of System32 are fakes, so nothing here shows permissions or services.
  */
 final class WindowsInstaller {
-    private final String shell;
+    private static final String SHELL = System.getenv().getOrDefault("MYRIARCH_TEST_PWSH", "");
+
     private final Path folder;
     private final String server;
     final Path bundle;
     final Path root;
 
-    WindowsInstaller(String shell, Path folder, InstallServer server) throws IOException {
-        this.shell = shell;
+    WindowsInstaller(Path folder, InstallServer server) throws IOException {
         this.folder = folder;
         this.server = server.url();
         // The archives differ in the name of the program alone.
@@ -41,6 +42,13 @@ final class WindowsInstaller {
                 Files.readString(manifest).replace("bin/myriarch-updater", "myriarch-updater.exe"));
         Files.createDirectories(programFiles());
         fake("tar.exe", "exec tar \"$@\"");
+    }
+
+    static void skipWithoutPowerShell(Class<?> test) {
+        Skip.unless(
+                !SHELL.isEmpty(),
+                test,
+                "MYRIARCH_TEST_PWSH names no PowerShell 7; see docs/develop/testing.md");
     }
 
     void replaceVerifier(String content) throws IOException {
@@ -99,7 +107,7 @@ final class WindowsInstaller {
 
     private Result script(Path file, List<String> options) {
         List<String> command =
-                new ArrayList<>(List.of(shell, "-NoProfile", "-File", file.toString()));
+                new ArrayList<>(List.of(SHELL, "-NoProfile", "-File", file.toString()));
         command.addAll(options);
         Map<String, String> environment =
                 Map.of(

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.delivery.install.LinuxInstaller.Result;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.testing.DistributionSite;
-import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.SupervisorFile;
 import dev.myriarch.testing.TestCertificate;
 import dev.myriarch.testing.TunnelProxy;
@@ -32,7 +31,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,28 +39,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** deploy/scripts/install-windows.ps1 and the command that starts it, in a real PowerShell. */
 class WindowsInstallerServerTest {
-    private static final String SHELL = System.getenv().getOrDefault("MYRIARCH_TEST_PWSH", "");
-
-    private InstallServer server;
+    @AutoClose private InstallServer server;
     private WindowsInstaller installer;
 
     @BeforeAll
     static void needPowerShell() {
-        Skip.unless(
-                !SHELL.isEmpty(),
-                WindowsInstallerServerTest.class,
-                "MYRIARCH_TEST_PWSH names no PowerShell 7; see docs/develop/testing.md");
+        WindowsInstaller.skipWithoutPowerShell(WindowsInstallerServerTest.class);
     }
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
         server = new InstallServer();
-        installer = new WindowsInstaller(SHELL, folder, server);
-    }
-
-    @AfterEach
-    void stop() {
-        server.close();
+        installer = new WindowsInstaller(folder, server);
     }
 
     @Test
@@ -403,17 +392,7 @@ class WindowsInstallerServerTest {
         succeeded(installer.paste("Compress-Archive bundle/deploy bundle/all.zip"));
         byte[] archive = Files.readAllBytes(installer.bundle.resolve("all.zip"));
         server.replace("/api/v1/install/bundles/myriarch-updater_0.1.0_windows_amd64.zip", archive);
-        installer.fake("whoami.exe", "echo S-1-16-12288");
-        installer.fake("icacls.exe", "");
-        installer.fake("WindowsPowerShell/v1.0/powershell.exe", "printf '<%s>' \"$@\"");
-        // PowerShell has no Unblock-File on Linux.
-        String command =
-                "function Unblock-File {}\n"
-                        + Files.readString(
-                                        Path.of(
-                                                "src/test/resources/golden/install/token_inline-windows.txt"))
-                                .replace("https://fleet.example.com", server.url())
-                                .replace("@@MYRIARCH_ENROLLMENT_TOKEN@@", InstallServer.TOKEN);
+        String command = command();
 
         assertThat(installer.paste(command).text())
                 .contains("ERROR [checksum_mismatch]")
@@ -432,6 +411,36 @@ class WindowsInstallerServerTest {
         assertThat(installer.programFiles())
                 .as("the file with the token is gone")
                 .isEmptyDirectory();
+    }
+
+    @Test
+    void theCommandExplainsWhyTheServerRefusedTheDownload() throws IOException {
+        Map<Integer, String> reasons =
+                Map.of(
+                        503, "until a restore has been reviewed",
+                        401, "rejected the enrollment token",
+                        404, "could not be downloaded");
+        for (Map.Entry<Integer, String> each : reasons.entrySet()) {
+            server.missingFileStatus = each.getKey();
+            String caught = "try {\n%s\n} catch { \"$_\" }".formatted(command());
+
+            assertThat(installer.paste(caught).text())
+                    .contains("ERROR [download_failed]", each.getValue());
+        }
+    }
+
+    /** The command of "Add a host", on a host where it is elevated. */
+    private String command() throws IOException {
+        installer.fake("whoami.exe", "echo S-1-16-12288");
+        installer.fake("icacls.exe", "");
+        installer.fake("WindowsPowerShell/v1.0/powershell.exe", "printf '<%s>' \"$@\"");
+        // PowerShell has no Unblock-File on Linux.
+        return "function Unblock-File {}\n"
+                + Files.readString(
+                                Path.of(
+                                        "src/test/resources/golden/install/token_inline-windows.txt"))
+                        .replace("https://fleet.example.com", server.url())
+                        .replace("@@MYRIARCH_ENROLLMENT_TOKEN@@", InstallServer.TOKEN);
     }
 
     private static String succeeded(Result result) {

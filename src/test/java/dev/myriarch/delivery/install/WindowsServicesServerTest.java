@@ -3,11 +3,10 @@ package dev.myriarch.delivery.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.install.LinuxInstaller.Result;
-import dev.myriarch.testing.Skip;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,8 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
  * PowerShell, so nothing here shows what Windows does with the requests.
  */
 class WindowsServicesServerTest {
-    private static final String SHELL = System.getenv().getOrDefault("MYRIARCH_TEST_PWSH", "");
-
     /** The installer's functions and constants, on a host whose services are running. */
     private static final String HOST =
             """
@@ -60,26 +57,18 @@ class WindowsServicesServerTest {
     private static final String SOURCE =
             "HKLM:\\SYSTEM\\CurrentControlSet\\Services\\EventLog\\Application\\otelcol-supervisor";
 
-    private InstallServer server;
+    @AutoClose private InstallServer server;
     private WindowsInstaller installer;
 
     @BeforeAll
     static void needPowerShell() {
-        Skip.unless(
-                !SHELL.isEmpty(),
-                WindowsServicesServerTest.class,
-                "MYRIARCH_TEST_PWSH names no PowerShell 7; see docs/develop/testing.md");
+        WindowsInstaller.skipWithoutPowerShell(WindowsServicesServerTest.class);
     }
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
         server = new InstallServer();
-        installer = new WindowsInstaller(SHELL, folder, server);
-    }
-
-    @AfterEach
-    void stop() {
-        server.close();
+        installer = new WindowsInstaller(folder, server);
     }
 
     private List<String> run(String steps) throws IOException {
