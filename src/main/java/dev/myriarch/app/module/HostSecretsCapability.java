@@ -89,7 +89,7 @@ public final class HostSecretsCapability implements Capability {
     }
 
     public HostPackageSource source() {
-        return new SecretsSource(secrets, usage, limits(core));
+        return new SecretsSource(secrets, usage, history, limits(core));
     }
 
     static SecretGate gate(Core core) {
@@ -109,8 +109,7 @@ public final class HostSecretsCapability implements Capability {
     }
 
     public SecretDownloads downloads() {
-        return new SecretDownloads(
-                secrets, history::isInDoubt, new AuditLogPg(core.database()), core.clock());
+        return new SecretDownloads(secrets, history, new AuditLogPg(core.database()), core.clock());
     }
 
     @Override
@@ -124,11 +123,7 @@ public final class HostSecretsCapability implements Capability {
     public Map<Operation, ApiHandler> handlers() {
         return new HostSecretHandlers(
                         new SecretOverview(
-                                secrets,
-                                usage,
-                                history::isInDoubt,
-                                this::replicas,
-                                history::halted),
+                                secrets, usage, history, this::replicas, history::halted),
                         this::fleets)
                 .handlers();
     }

@@ -30,7 +30,6 @@ record Batch(Order order, List<Update> updates) {
      * @param parameters {@code spec.update.params} of the fleet
      * @param isBack whether they go back to what they had before the rollout
      * @param isMove whether they change their distribution
-     * @param from the version that the rollout was planned to replace
      * @param replacesNewer whether the rollout's approval covers hosts with a newer version
      */
     record Order(
@@ -42,7 +41,6 @@ record Batch(Order order, List<Update> updates) {
             Value.Mapping parameters,
             boolean isBack,
             boolean isMove,
-            String from,
             boolean replacesNewer) {
         Order {
             Objects.requireNonNull(rollout, "rollout");

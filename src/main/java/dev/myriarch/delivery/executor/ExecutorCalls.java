@@ -320,7 +320,6 @@ public final class ExecutorCalls implements EffectDispatcher, AutoCloseable {
                         !wanted.version().equals(rollout.change().to())
                                 || !distribution.equals(notes.distribution()),
                         wanted.distribution().isPresent(),
-                        rollout.change().from(),
                         RolloutFlag.REPLACES_NEWER.isOn(rollout)),
                 updates.stream()
                         .flatMap(each ->

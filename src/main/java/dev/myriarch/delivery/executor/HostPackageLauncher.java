@@ -72,10 +72,8 @@ record HostPackageLauncher(
         if (target instanceof HostTarget.Wanted wanted
                 && wanted.version().equals(order.version())) {
             if (!order.replacesNewer()) {
-                // Release 0.4.0 recorded a replaced version only in the rollout.
                 Predicate<String> isNewer =
-                        packages.newerVersions(fleet.orElseThrow(), hostPackage)
-                                .and(version -> !version.equals(order.from()));
+                        packages.newerVersions(fleet.orElseThrow(), hostPackage);
                 hosts.values().stream()
                         .filter(host ->
                                 isNewer.test(HostState.of(host.updater()).installed(hostPackage)))

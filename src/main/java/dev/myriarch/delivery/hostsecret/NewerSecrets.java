@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.hostsecret;
 
+import dev.myriarch.delivery.hostpackage.HostPackageRollouts;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,11 +13,14 @@ import java.util.Set;
 final class NewerSecrets {
     private final SecretRecords records;
     private final PublishedSecrets published;
+    private final HostPackageRollouts rollouts;
+    private final Map<String, Set<String>> rolledOut = new HashMap<>();
     private final Map<String, Optional<Set<String>>> names = new HashMap<>();
 
-    NewerSecrets(SecretRecords records, PublishedSecrets published) {
+    NewerSecrets(SecretRecords records, PublishedSecrets published, HostPackageRollouts rollouts) {
         this.records = records;
         this.published = published;
+        this.rollouts = rollouts;
     }
 
     /**
@@ -25,8 +29,16 @@ final class NewerSecrets {
      */
     boolean mayBeIn(String version, String fleet) {
         return names.computeIfAbsent(version, _ -> records.namesIn(published, version))
+                .or(() -> namesInRolledOut(version, fleet))
                 .map(known -> known.stream().anyMatch(name -> wouldGoBack(name, version, fleet)))
                 .orElse(true);
+    }
+
+    /** Only a published version gets a rollout. That records no names, so any may be in it. */
+    private Optional<Set<String>> namesInRolledOut(String version, String fleet) {
+        return rolledOut.computeIfAbsent(fleet, rollouts::recentVersions).contains(version)
+                ? Optional.of(published.of(fleet).keySet())
+                : Optional.empty();
     }
 
     private boolean wouldGoBack(String name, String version, String fleet) {

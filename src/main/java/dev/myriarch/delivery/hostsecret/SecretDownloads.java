@@ -3,6 +3,7 @@ package dev.myriarch.delivery.hostsecret;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.myriarch.delivery.hostpackage.HostPackageContent;
+import dev.myriarch.delivery.hostpackage.HostPackageRollouts;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
@@ -26,7 +27,7 @@ import java.util.UUID;
  * limited to the fleet, because a host chooses the attributes that fleets select by. Thread-safe.
  */
 public record SecretDownloads(
-        HostSecrets secrets, SecretRollouts rollouts, AuditLog audit, InstantSource clock)
+        HostSecrets secrets, HostPackageRollouts rollouts, AuditLog audit, InstantSource clock)
         implements HostPackageContent {
     static final String WITHHELD =
             "the rollout of this fleet's secrets failed or was stopped, so new hosts get none; correct the file that changed, or retry or resume the rollout";
@@ -103,6 +104,11 @@ public record SecretDownloads(
         // A host without secrets fails visibly, but one with a wrong key loses data.
         if (!published.of(fleet).isEmpty() && rollouts.isInDoubt(fleet, version)) {
             throw new MyriarchException(ErrorCode.CONFLICT, WITHHELD);
+        }
+        if (rollouts.awaitsNewerVersionApproval(fleet, version)) {
+            throw new MyriarchException(
+                    ErrorCode.CONFLICT,
+                    "the server's secrets may be retired ones, as after a restore, so new hosts get none until their rollout is approved; see \"myrctl get host-secrets\"");
         }
         StringBuilder lines = new StringBuilder(version).append('\n');
         download(caller, Map.of(), published, fleet)

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.hostsecret;
 
+import dev.myriarch.delivery.hostpackage.HostPackageRollouts;
 import dev.myriarch.lib.base.Plural;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
 public final class SecretOverview {
     private final HostSecrets secrets;
     private final SecretUsage usage;
-    private final SecretRollouts rollouts;
+    private final HostPackageRollouts rollouts;
     private final Supplier<List<String>> liveReplicas;
     private final Supplier<Map<String, String>> halted;
 
@@ -62,7 +63,7 @@ public final class SecretOverview {
     public SecretOverview(
             HostSecrets secrets,
             SecretUsage usage,
-            SecretRollouts rollouts,
+            HostPackageRollouts rollouts,
             Supplier<List<String>> liveReplicas,
             Supplier<Map<String, String>> halted) {
         this.halted = halted;
@@ -101,7 +102,7 @@ public final class SecretOverview {
                                 inDoubt(
                                         published.version(fleet),
                                         versions.getOrDefault(fleet, Map.of()))));
-        NewerSecrets newer = new NewerSecrets(secrets.records(), published);
+        NewerSecrets newer = new NewerSecrets(secrets.records(), published, rollouts);
         versions.forEach((fleet, hostsByVersion) ->
                 newerOnHosts(newer, fleet, hostsByVersion)
                         .ifPresent(problem -> obstacles.putIfAbsent(fleet, problem)));

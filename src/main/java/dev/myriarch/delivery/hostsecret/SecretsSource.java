@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.hostsecret;
 
 import dev.myriarch.delivery.hostpackage.Host;
+import dev.myriarch.delivery.hostpackage.HostPackageRollouts;
 import dev.myriarch.delivery.hostpackage.HostPackageSource;
 import dev.myriarch.delivery.hostpackage.HostTarget;
 import dev.myriarch.fleet.agent.Reported;
@@ -19,7 +20,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Tells the rollout engine which secrets a fleet is to have, and which hosts may take them. */
-public record SecretsSource(HostSecrets secrets, SecretUsage usage, FleetLimits limits)
+public record SecretsSource(
+        HostSecrets secrets, SecretUsage usage, HostPackageRollouts rollouts, FleetLimits limits)
         implements HostPackageSource {
 
     /** Looks up the fleet that an administrator limited each agent's credential to. */
@@ -91,7 +93,8 @@ public record SecretsSource(HostSecrets secrets, SecretUsage usage, FleetLimits 
         // From the database, because a host can install a version before this replica's refresh.
         SecretRecords records = secrets.records();
         NewerSecrets newer =
-                new NewerSecrets(records, records.published().orElse(PublishedSecrets.NONE));
+                new NewerSecrets(
+                        records, records.published().orElse(PublishedSecrets.NONE), rollouts);
         return version -> newer.mayBeIn(version, fleet.name());
     }
 

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.executor;
 
 import static dev.myriarch.lib.base.names.HostPackage.SECRETS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.app.restore.OldRequests;
 import dev.myriarch.delivery.history.HistoryReader;
@@ -13,6 +14,7 @@ import dev.myriarch.delivery.history.advice.NextSteps;
 import dev.myriarch.delivery.hostpackage.HostTarget;
 import dev.myriarch.delivery.hostsecret.FingerprintKey;
 import dev.myriarch.delivery.hostsecret.HostSecrets;
+import dev.myriarch.delivery.hostsecret.SecretDownloads;
 import dev.myriarch.delivery.hostsecret.SecretGrant;
 import dev.myriarch.delivery.hostsecret.SecretOverview;
 import dev.myriarch.delivery.hostsecret.SecretPublisher;
@@ -22,14 +24,18 @@ import dev.myriarch.delivery.hostsecret.pg.SecretUsagePg;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.controller.HostRolloutHistory;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.names.HostSecretNames;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
+import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
+import dev.myriarch.platform.auth.token.HostRoute;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.platform.domain.FleetScope;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,10 +67,13 @@ class RestoredSecretsPgTest {
                             Optional.of(new FingerprintKey(new Secret("k".repeat(32))))),
                     _ -> SecretReading.of(new Secret(file)),
                     values);
+    private final HostRolloutHistory history =
+            new HostRolloutHistory(lab.versions.rollouts(), SECRETS);
     private final SecretsSource source =
             new SecretsSource(
                     secrets,
                     new SecretUsagePg(database),
+                    history,
                     agents ->
                             agents.stream()
                                     .collect(Collectors.toMap(each -> each, _ -> fleet.name())));
@@ -168,6 +177,95 @@ class RestoredSecretsPgTest {
         assertAwaitsApproval(3);
     }
 
+    @Test
+    void newHostGetsNoValueUntilThatApproval() {
+        lab.has(1, SECRETS, loseRotation());
+        review();
+        lab.plan();
+
+        assertThatThrownBy(this::install).hasMessageContainingAll(WHY, "new hosts get none");
+
+        addHost(2, HostSecretNames.NO_SECRETS);
+        lab.after(600);
+        assertAwaitsApproval(2);
+        lab.versions.act(OperatorAction.APPROVE);
+        assertThat(install()).startsWith(retired + "\nkey ");
+    }
+
+    @Test
+    void newHostGetsTheCurrentValueAsSoonAsItIsPublished() {
+        lab.has(1, SECRETS, loseRotation());
+        review();
+        lab.run();
+
+        String current = publish(CURRENT);
+
+        assertThat(install()).startsWith(current + "\nkey ");
+    }
+
+    /** Returns what an installer downloads. */
+    private String install() {
+        var caller =
+                new AgentAuthentication.Accepted(
+                        "token:a",
+                        Optional.empty(),
+                        Map.of(),
+                        false,
+                        Optional.empty(),
+                        Optional.of(fleet.name()));
+        byte[] body =
+                new SecretDownloads(secrets, history, _ -> {}, lab.versions.clock())
+                        .installerRoute()
+                        .handler()
+                        .apply(new HostRoute.Request(caller, "", Map.of(), Optional.empty()))
+                        .body();
+        return new String(body, StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void rolloutThatAnEarlierReleasePlannedAfterARestoreTakesNoHostBack() {
+        lab.has(1, SECRETS, loseRotation());
+        review();
+        lab.plan();
+        database.update(
+                "UPDATE rollouts SET annotations = annotations - 'replacesNewer'",
+                Jdbc.Binder.NONE);
+
+        lab.run();
+
+        assertThat(lab.offered(1)).isEmpty();
+        lab.after(600);
+        assertAwaitsApproval(1);
+    }
+
+    @Test
+    void versionThatOnlyARolloutRecordsIsReplacedWithoutAnApproval() {
+        String current = publish(CURRENT);
+        forgetReplacedVersions();
+
+        lab.run();
+
+        assertThat(lab.offered(1)).isEqualTo("secrets " + current);
+    }
+
+    @Test
+    void versionThatOnlyARolloutRecordsGoesBackOnlyAfterAnApproval() {
+        rotate();
+        review();
+        publish(RETIRED);
+        forgetReplacedVersions();
+
+        lab.run();
+
+        assertAwaitsApproval(1);
+    }
+
+    /** As in a database of release 0.4.0. */
+    private void forgetReplacedVersions() {
+        database.update(
+                "DELETE FROM kv WHERE key LIKE 'host-secrets/versions/%'", Jdbc.Binder.NONE);
+    }
+
     private void assertAwaitsApproval(int host) {
         assertThat(lab.status()).isEqualTo(RolloutStatus.WAITING_APPROVAL);
         assertThat(lab.offered(host)).isEmpty();
@@ -239,8 +337,7 @@ class RestoredSecretsPgTest {
     }
 
     private String problem() {
-        return new SecretOverview(
-                        secrets, source.usage(), (_, _) -> false, () -> List.of("a"), Map::of)
+        return new SecretOverview(secrets, source.usage(), history, () -> List.of("a"), Map::of)
                 .rows(List.of(fleet.name()), _ -> true)
                 .getFirst()
                 .problem()

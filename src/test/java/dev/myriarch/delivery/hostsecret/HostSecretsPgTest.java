@@ -3,6 +3,7 @@ package dev.myriarch.delivery.hostsecret;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.myriarch.delivery.hostpackage.HostPackageRollouts;
 import dev.myriarch.delivery.hostpackage.HostTarget;
 import dev.myriarch.delivery.hostsecret.SecretOverview.Status;
 import dev.myriarch.delivery.hostsecret.io.HostSecretFiles;
@@ -50,7 +51,23 @@ class HostSecretsPgTest {
     private final Map<String, HostSecrets> replicas = new TreeMap<>();
     private final Map<String, SecretPublisher> publishers = new TreeMap<>();
     private final Set<String> rolledBack = new HashSet<>();
-    private final SecretRollouts rollouts = (_, version) -> rolledBack.contains(version);
+    private final HostPackageRollouts rollouts =
+            new HostPackageRollouts() {
+                @Override
+                public boolean isInDoubt(String fleet, String version) {
+                    return rolledBack.contains(version);
+                }
+
+                @Override
+                public boolean awaitsNewerVersionApproval(String fleet, String version) {
+                    return false;
+                }
+
+                @Override
+                public Set<String> recentVersions(String fleet) {
+                    return rolledBack;
+                }
+            };
     private String leader = "a";
 
     @BeforeEach
@@ -130,7 +147,7 @@ class HostSecretsPgTest {
     }
 
     private HostTarget target(String fleet) {
-        return new SecretsSource(secretsOn(leader), usage, _ -> Map.of()).target(fleet);
+        return new SecretsSource(secretsOn(leader), usage, rollouts, _ -> Map.of()).target(fleet);
     }
 
     private String version() {

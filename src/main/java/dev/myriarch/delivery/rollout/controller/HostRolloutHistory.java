@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.rollout.controller;
 
+import dev.myriarch.delivery.hostpackage.HostPackageRollouts;
+import dev.myriarch.delivery.rollout.NewerVersionApproval;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
@@ -10,15 +12,31 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads a fleet's rollouts of one host package for {@link HostVersionHistory}. Thread-safe. */
-public record HostRolloutHistory(RolloutStore rollouts, HostPackage hostPackage) {
+public record HostRolloutHistory(RolloutStore rollouts, HostPackage hostPackage)
+        implements HostPackageRollouts {
     private static final int LENGTH = 20;
     private static final int MAX_LENGTH = 500;
 
     /** See {@link HostVersionHistory#isInDoubt}. */
+    @Override
     public boolean isInDoubt(String fleet, String version) {
         return HostVersionHistory.isInDoubt(version, recent(fleet));
+    }
+
+    @Override
+    public boolean awaitsNewerVersionApproval(String fleet, String version) {
+        return rollouts.findLive(fleet, RolloutKind.of(hostPackage))
+                .filter(live -> live.change().to().equals(version))
+                .filter(NewerVersionApproval::isDue)
+                .isPresent();
+    }
+
+    @Override
+    public Set<String> recentVersions(String fleet) {
+        return recent(fleet).stream().map(each -> each.change().to()).collect(Collectors.toSet());
     }
 
     /** By fleet, why its live rollout starts no host. */
