@@ -5,12 +5,12 @@ import dev.myriarch.fleet.agent.Assignment;
 import dev.myriarch.fleet.assignment.RenderedConfigStore.RenderedConfig;
 import dev.myriarch.fleet.assignment.RevisionChoice.Membership;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
+import dev.myriarch.fleet.blueprint.render.ContentSections;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.ConfigHash;
-import dev.myriarch.platform.domain.RemoteConfigStatus;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -93,20 +93,19 @@ record JoiningAgent(
     }
 
     /**
-     * For an agent that has a configuration of this fleet. Its first one is rendered before it
-     * reports its components, and may have generated pipelines that its collector cannot start. It
-     * gets the same revision without them.
+     * For an agent that has a configuration of this fleet. That may have generated pipelines which
+     * its collector cannot start, if it was rendered before the agent reported its components, or
+     * before a rollback to another build. It gets the same revision without them.
      *
      * @param source what {@code assigned} was rendered from
      */
     Offer correction(FleetSource source, ConfigHash assigned) {
+        // The content counters need every component that other generated pipelines need.
+        boolean lacksComponent = !components.map(ContentSections::canRunWith).orElse(true);
         Optional<ConfigHash> desired =
                 agent.assignment()
                         .desired()
-                        .filter(hash ->
-                                components.isPresent()
-                                        && !hash.equals(assigned)
-                                        && !hasApplied(hash));
+                        .filter(hash -> lacksComponent && !hash.equals(assigned));
         return desired.flatMap(hash ->
                         renderedAgain(source, hash)
                                 .or(() ->
@@ -114,14 +113,6 @@ record JoiningAgent(
                                                 .flatMap(good -> renderedAgain(good, hash))))
                 .map(each -> new Offer(Optional.of(each.hash()), Optional.of(each), ""))
                 .orElse(Offer.none(""));
-    }
-
-    private boolean hasApplied(ConfigHash hash) {
-        return agent.reported()
-                .remoteConfig()
-                .filter(report -> report.status() == RemoteConfigStatus.APPLIED)
-                .flatMap(report -> report.hash().filter(hash::equals))
-                .isPresent();
     }
 
     /** Empty unless the source renders {@code desired} only while the components are unknown. */

@@ -118,8 +118,12 @@ public final class VersionFit {
         }
         found.issues().addAll(news(before, after));
         found.oneWay().addAll(news(after, before));
-        contentCounters(source.render(agent, new ComponentSets(agents).of(agent)), after)
-                .ifPresent(found.issues()::add);
+        RenderResult present = source.render(agent, new ComponentSets(agents).of(agent));
+        contentCounters(present, after).ifPresent(found.issues()::add);
+        // Without a list of components, the renderer assumes that the counters can run.
+        contentCounters(after, present)
+                .filter(_ -> target.components().isPresent())
+                .ifPresent(found.oneWay()::add);
     }
 
     /**

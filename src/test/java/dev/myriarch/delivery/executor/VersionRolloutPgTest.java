@@ -10,11 +10,18 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.fleet.assignment.FleetSource;
+import dev.myriarch.fleet.assignment.VersionFit;
+import dev.myriarch.fleet.blueprint.collector.ComponentSet;
+import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.domain.AgentKind;
+import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.TestRepository;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -336,6 +343,57 @@ class VersionRolloutPgTest {
                 .singleElement()
                 .satisfies(event ->
                         assertThat(event.text()).contains("keepalive", "Blueprint-b.yaml:"));
+    }
+
+    @Test
+    void aMoveThatAddsTheComponentsOfContentCountersIsOneWay() {
+        lab.apply(
+                "r1",
+                TestRepository.empty()
+                        .blueprint(
+                                "b",
+                                """
+                                receivers: {nop: {}}
+                                exporters: {otlp_http: {endpoint: "https://backend.example"}}
+                                service: {pipelines: {logs: {receivers: [nop], exporters: [otlp_http]}}}
+                                """)
+                        .object(
+                                "Fleet",
+                                "f",
+                                "selector: {}\nblueprint: b\nselfTelemetry: {enabled: true, contents: {}}"));
+        lab.report(1, "0.164.0");
+        AgentReports.components(
+                lab.agents(),
+                VersionLab.id(1),
+                ConfigHash.of(new byte[1]),
+                withConnector("count"),
+                VersionLab.NOW);
+
+        assertThat(oneWay(Optional.of(withConnector("forward"))))
+                .singleElement()
+                .asString()
+                .contains("content counters", "connector forward");
+        assertThat(oneWay(Optional.of(withConnector("count")))).isEmpty();
+        assertThat(oneWay(Optional.empty())).isEmpty();
+    }
+
+    private List<String> oneWay(Optional<Map<String, List<String>>> target) {
+        Snapshot snapshot = lab.snapshot().current().orElseThrow();
+        return new VersionFit(lab.agents())
+                .check(
+                        new FleetSource(snapshot, snapshot.fleets().getFirst()),
+                        List.of(VersionLab.id(1)),
+                        "0.164.1",
+                        target.map(ComponentSet::new))
+                .oneWay();
+    }
+
+    private static Map<String, List<String>> withConnector(String type) {
+        return Map.of(
+                "receivers", List.of("nop"),
+                "processors", List.of("filter"),
+                "connectors", List.of(type),
+                "exporters", List.of("nop", "otlp_http"));
     }
 
     private void apply(String revision, String version) {

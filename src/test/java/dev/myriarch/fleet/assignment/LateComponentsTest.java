@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** A new agent reports its components after it was offered the content counters. */
+/** An agent reports its components after it was offered the content counters. */
 final class LateComponentsTest {
     private static final Snapshot GOOD = revision("r1");
     private static final AssignmentHistory AT_REST = TestRevisions.none(GOOD);
@@ -64,11 +64,25 @@ final class LateComponentsTest {
     }
 
     @Test
-    void appliedConfigurationWaitsForARollout() {
+    void collectorThatIsRolledBackToABuildWithoutAComponentLosesTheAppliedCountersAtOnce() {
         Agent agent = reporting(offered(AT_REST), RemoteConfigStatus.APPLIED);
 
-        assertThat(decide(agent, withConnector("count"), AT_REST).change().desired())
-                .isEqualTo(agent.assignment().desired());
+        assertThat(desired(decide(agent, withConnector("count"), AT_REST)))
+                .contains("r1.example")
+                .doesNotContain(ContentBranch.INPUT);
+    }
+
+    @Test
+    void collectorThatGainsTheComponentGetsTheCountersOnlyByARollout() {
+        AssignmentChange first = decide(offered(AT_REST), withConnector("count"), AT_REST).change();
+        Agent agent =
+                TestAgents.linux(
+                        1, TestAgents.assignment(first.fleet(), first.assigned(), first.desired()));
+
+        AssignmentChange next = decide(agent, withConnector("forward"), AT_REST).change();
+
+        assertThat(next.assigned()).isNotEqualTo(first.assigned());
+        assertThat(next.desired()).isEqualTo(first.desired());
     }
 
     private static Agent offered(AssignmentHistory history) {

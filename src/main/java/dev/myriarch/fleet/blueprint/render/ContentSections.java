@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param origin where the fleet enables self-telemetry
  */
-record ContentSections(int oneIn, Origin origin) {
+public record ContentSections(int oneIn, Origin origin) {
     private static final List<String> LOG_LEVEL = List.of("service", "telemetry", "logs", "level");
 
     /** At the level debug, a filter logs every record that it evaluates. */
@@ -71,6 +71,11 @@ record ContentSections(int oneIn, Origin origin) {
         return tree.find(LOG_LEVEL).filter(level -> !level.isNull()).isPresent()
                 ? result
                 : put(result, LOG_LEVEL, Value.of("info"));
+    }
+
+    /** Whether the collector has the components of the branch, or reports none. */
+    public static boolean canRunWith(ComponentSet components) {
+        return missingComponents(components).isEmpty();
     }
 
     /** Counts what leaves the collector, after all processors. */
