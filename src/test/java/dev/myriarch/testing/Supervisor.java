@@ -208,6 +208,27 @@ public final class Supervisor implements AutoCloseable {
             return capable ? file : withoutCapabilities(file);
         }
 
+        /**
+         * As {@link #yaml}, and writes a wrapper of the collector. Without it, the bootstrap
+         * collector of the oldest supervisor would open port 8888.
+         */
+        public String yamlWithoutBootstrapMetrics() throws IOException {
+            String collector = peers.resolve(host.versions.collectorFile()).toString();
+            Path wrapper =
+                    Files.writeString(
+                            folder.resolve("collector"),
+                            """
+                            #!/bin/sh
+                            [ "$1" != --config ] || grep -q readers "$2" || set -- "$@" --set=service.telemetry.metrics.level=none
+                            exec '%s' "$@"
+                            """
+                                    .formatted(collector));
+            if (!wrapper.toFile().setExecutable(true)) {
+                throw new IOException("cannot make %s executable".formatted(wrapper));
+            }
+            return SupervisorFile.replace(yaml(), collector, wrapper.toString());
+        }
+
         private static String withoutCapabilities(String file) {
             // The template leaves reports_own_metrics at its default, which is true.
             return SupervisorFile.replace(

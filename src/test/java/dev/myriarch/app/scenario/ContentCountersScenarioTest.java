@@ -58,6 +58,7 @@ class ContentCountersScenarioTest {
     private final Queue<String> sentToServer = new ConcurrentLinkedQueue<>();
     private final Queue<String> delivered = new ConcurrentLinkedQueue<>();
     private volatile URI serverUrl = URI.create("");
+    private URI proxy = URI.create("");
 
     static Stream<Supervisor.Versions> versions() {
         return Stream.of(Supervisor.Versions.OLDEST, Supervisor.Versions.CURRENT);
@@ -81,32 +82,15 @@ class ContentCountersScenarioTest {
     @MethodSource("versions")
     void countsAreExactAndNoValueReachesTheServerEvenWithALocalDebugLevel(
             Supervisor.Versions versions) throws Exception {
-        URI proxy = listen(this::recordAndForward);
-        Path repository = Files.createDirectories(folder.resolve("repository"));
-        Files.writeString(repository.resolve("all.yaml"), objects(proxy, listen(this::deliver)));
-        try (DevServer server = DevServer.start(repository, folder.resolve("state"), 0)) {
-            serverUrl = server.url();
-            try (Supervisor supervisor = start(proxy, server.enrollmentToken(), versions)) {
-                Await.patiently(
-                        () ->
-                                "the agent is verified: "
-                                        + server.api().get("/agents")
-                                        + supervisor.collectorLog(),
-                        LIMIT,
-                        () ->
-                                ApiClient.at(
-                                                server.api()
-                                                        .get(
-                                                                "/agents?health=healthy&configSync=in_sync&configProof=verified"),
-                                                "items.0")
-                                        .isPresent());
-
-                assertThat(
-                                send(
-                                        local(supervisor.otlpHttpPort(), "/v1/logs")
-                                                .header("Content-Type", "application/json")
-                                                .POST(HttpRequest.BodyPublishers.ofString(logs()))))
-                        .doesNotContain("rejected", "code");
+        Path debug =
+                Files.writeString(
+                        folder.resolve("debug.yaml"),
+                        "service: {telemetry: {logs: {level: debug}}}");
+        try (DevServer server = startServer()) {
+            try (Supervisor supervisor =
+                    start(server, versions, "config_files: [", "'%s'".formatted(debug))) {
+                awaitAgent(server, supervisor, "configSync=in_sync&configProof=verified");
+                sendLogs(supervisor);
 
                 assertThat(counts(send(local(supervisor.metricsPort(), "/metrics"))))
                         .isEqualTo(expectedCounts());
@@ -126,6 +110,55 @@ class ContentCountersScenarioTest {
         }
         assertThat(String.join("", delivered).split("record-" + PLANTED, -1)).hasSize(RECORDS + 1);
         assertThat(sentToServer).noneMatch(request -> request.contains(PLANTED));
+    }
+
+    @ParameterizedTest
+    @MethodSource("versions")
+    void aDebugLevelFromAnArgumentSendsRecordsWithTheLogAndShowsAsDrift(
+            Supervisor.Versions versions) throws Exception {
+        try (DevServer server = startServer();
+                Supervisor supervisor =
+                        start(
+                                server,
+                                versions,
+                                "args: [",
+                                "'--set=service.telemetry.logs.level=debug'")) {
+            String agent = "/agents/" + awaitAgent(server, supervisor, "configProof=differs");
+            assertThat(ApiClient.text(server.api().get(agent), "proof.differences.0.path"))
+                    .isEqualTo("service.telemetry.logs.level");
+
+            sendLogs(supervisor);
+            supervisor.stop();
+
+            assertThat(wasSent(PLANTED, "/v1/logs")).isTrue();
+        }
+    }
+
+    private DevServer startServer() throws IOException {
+        proxy = listen(this::recordAndForward);
+        Path repository = Files.createDirectories(folder.resolve("repository"));
+        Files.writeString(repository.resolve("all.yaml"), objects(proxy, listen(this::deliver)));
+        DevServer server = DevServer.start(repository, folder.resolve("state"), 0);
+        serverUrl = server.url();
+        return server;
+    }
+
+    /** Returns the ID of the agent once it is healthy and matches the query. */
+    private static String awaitAgent(DevServer server, Supervisor supervisor, String query) {
+        String path = "/agents?health=healthy&" + query;
+        Await.patiently(
+                () -> query + ": " + server.api().get("/agents") + supervisor.collectorLog(),
+                LIMIT,
+                () -> ApiClient.at(server.api().get(path), "items.0").isPresent());
+        return ApiClient.text(server.api().get("/agents"), "items.0.id");
+    }
+
+    private void sendLogs(Supervisor supervisor) throws IOException, InterruptedException {
+        HttpRequest.Builder request =
+                local(supervisor.otlpHttpPort(), "/v1/logs")
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString(logs()));
+        assertThat(send(request)).doesNotContain("rejected", "code");
     }
 
     /** Each kind has another number of records, so that no sum fits by chance. */
@@ -249,36 +282,25 @@ class ContentCountersScenarioTest {
                 .formatted(proxy, backend);
     }
 
-    /** It polls, so that the proxy need not read WebSocket frames. */
-    private Supervisor start(URI proxy, String token, Supervisor.Versions versions)
+    /**
+     * It polls, so that the proxy need not read WebSocket frames.
+     *
+     * @param list the start of a list in the supervisor's file, which gets {@code first}
+     */
+    private Supervisor start(
+            DevServer server, Supervisor.Versions versions, String list, String first)
             throws IOException {
         Path peers = Supervisor.folder().orElseThrow();
         Path work = Files.createDirectories(folder.resolve("host"));
         Supervisor.Setup setup =
-                Supervisor.Setup.of(peers, proxy, token, work)
+                Supervisor.Setup.of(peers, proxy, server.enrollmentToken(), work)
                         .polling()
                         .withVersions(versions)
                         .withApplyTimeout(Duration.ofSeconds(5));
-        // The bootstrap collector of the oldest supervisor would open port 8888.
-        String collector = peers.resolve(versions.collectorFile()).toString();
-        Path wrapper =
-                Files.writeString(
-                        work.resolve("collector"),
-                        """
-                        #!/bin/sh
-                        [ "$1" != --config ] || grep -q readers "$2" || set -- "$@" --set=service.telemetry.metrics.level=none
-                        exec '%s' "$@"
-                        """
-                                .formatted(collector));
-        assertThat(wrapper.toFile().setExecutable(true)).isTrue();
-        Path debug =
-                Files.writeString(
-                        work.resolve("debug.yaml"), "service: {telemetry: {logs: {level: debug}}}");
-        String file = SupervisorFile.replace(setup.yaml(), collector, wrapper.toString());
         return Supervisor.start(
                 setup,
                 SupervisorFile.replace(
-                        file, "config_files: [", "config_files: ['%s', ".formatted(debug)));
+                        setup.yamlWithoutBootstrapMetrics(), list, list + first + ", "));
     }
 
     private boolean wasSent(String text, String path) {

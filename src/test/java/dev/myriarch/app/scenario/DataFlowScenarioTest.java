@@ -11,7 +11,6 @@ import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
-import dev.myriarch.testing.SupervisorFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -212,19 +211,6 @@ class DataFlowScenarioTest {
                 Supervisor.Setup.of(peers, server.url(), server.enrollmentToken(), work)
                         .withVersions(versions)
                         .withHostName(name);
-        // The bootstrap collector of the oldest supervisor would open port 8888.
-        String collector = peers.resolve(versions.collectorFile()).toString();
-        Path wrapper =
-                Files.writeString(
-                        work.resolve("collector"),
-                        """
-                        #!/bin/sh
-                        [ "$1" != --config ] || grep -q readers "$2" || set -- "$@" --set=service.telemetry.metrics.level=none
-                        exec '%s' "$@"
-                        """
-                                .formatted(collector));
-        assertThat(wrapper.toFile().setExecutable(true)).isTrue();
-        return Supervisor.start(
-                setup, SupervisorFile.replace(setup.yaml(), collector, wrapper.toString()));
+        return Supervisor.start(setup, setup.yamlWithoutBootstrapMetrics());
     }
 }

@@ -13,7 +13,6 @@ import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
-import dev.myriarch.testing.SupervisorFile;
 import dev.myriarch.testing.TestCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -191,20 +190,7 @@ class SelfTelemetryScenarioTest {
                         .withEnvironment(
                                 "MYRIARCH_CA_FILE",
                                 authority.writeCertificate(work, "ca.pem").toString());
-        // The bootstrap collector of the oldest supervisor would open port 8888.
-        String collector = peers.resolve(versions.collectorFile()).toString();
-        Path wrapper =
-                Files.writeString(
-                        work.resolve("collector"),
-                        """
-                        #!/bin/sh
-                        [ "$1" != --config ] || grep -q readers "$2" || set -- "$@" --set=service.telemetry.metrics.level=none
-                        exec '%s' "$@"
-                        """
-                                .formatted(collector));
-        assertThat(wrapper.toFile().setExecutable(true)).isTrue();
-        return Supervisor.start(
-                setup, SupervisorFile.replace(setup.yaml(), collector, wrapper.toString()));
+        return Supervisor.start(setup, setup.yamlWithoutBootstrapMetrics());
     }
 
     private void awaitVerified(DevServer server) {
