@@ -172,6 +172,14 @@ final class AddChangeTest {
     }
 
     @Test
+    void writesTheEntryThatAFindingAboutContentsPrints() throws IOException {
+        String entry = "{processor: filter, signal: logs, effect: changesSeverity}";
+
+        assertThat(run("add", "change", "--fleet", "1001", "--expect", entry).exitCode()).isZero();
+        assertThat(written()).contains("- " + entry);
+    }
+
+    @Test
     void writesAGivenEntryAndRejectsAWrongOne() throws IOException {
         assertThat(
                         run(
