@@ -8103,6 +8103,7 @@ components:
           items: {type: string}
         waitingAgents: {type: integer, description: Number of agents from other fleets that keep their configuration until the pin ends; absent if there are none}
         appliesAgain: {type: boolean, description: "Present if the fleet is not pinned now, and the planned revision would restore its pin"}
+        undoneCommit: {type: string, description: The first digits of the commit whose undo made the pin; absent for other pins}
     GitOpsPlanLoss:
       type: object
       description: Agents that keep what they run and get nothing new

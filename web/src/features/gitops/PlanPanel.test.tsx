@@ -46,3 +46,29 @@ it('shows the warnings, restart costs and missing soak of a valid branch', async
   screen.getByText('And 4 more restart costs.');
   screen.getByText(/checked for 2 of 3 agents/);
 });
+
+it('says why a fleet that is not pinned now would be pinned again', async () => {
+  const api = await startApi();
+  renderPage(<PlanPanel status={{ ...(await get('/gitops/status')), branch: 'main' }} />, '/');
+  const pin = { revision: 'abc1234', ends: false, remaining: [] };
+  const body = {
+    revision: 'abcdef012',
+    valid: true,
+    issues: [],
+    removed: [],
+    agents: 3,
+    changed: 0,
+    losses: [],
+    fleets: [],
+    pins: [
+      { ...pin, fleet: 'live', appliesAgain: true, undoneCommit: '62f96c74b13d' },
+      { ...pin, fleet: 'test' },
+    ],
+  };
+  api.override('/gitops/actions/plan', { status: 200, body });
+  fireEvent.change(screen.getByLabelText('Branch'), { target: { value: 'follow-qa' } });
+  fireEvent.click(await usableButton('Preview'));
+  await screen.findByText('live would be pinned again');
+  screen.getByText(/what an operator undid \(commit 62f96c7\)\. The fleet then gets no new/);
+  screen.getByText('test is pinned');
+});

@@ -5,6 +5,7 @@ import { post } from '../../shared/api/client';
 import { usePlanRefusal } from '../../shared/api/permissions';
 import { asApiError } from '../../shared/api/problem';
 import type { GitopsPlan, GitopsPlanFleet, GitopsStatus } from '../../shared/api/types';
+import { shortRevision } from '../../shared/lib/gitops';
 import { listText, plural } from '../../shared/lib/numbers';
 import { duration } from '../../shared/lib/policy';
 import { waveLabel } from '../../shared/lib/rollouts';
@@ -107,10 +108,22 @@ function Plan({ plan }: { plan: GitopsPlan }) {
               RolloutPolicy, agents that enter it go through its waves.
             </li>
           ))}
-        {plan.pins?.map(({ fleet, ends, remaining, waitingAgents }) => (
+        {plan.pins?.map(({ fleet, ends, remaining, waitingAgents, appliesAgain, undoneCommit }) => (
           <li key={`pin ${fleet}`}>
-            <strong>{fleet} is pinned</strong> and would {ends ? 'follow Git again' : 'stay pinned'}
+            {appliesAgain ? (
+              <>
+                <strong>{fleet} would be pinned again</strong>, so that its hosts do not get what an
+                operator undid{undoneCommit && ` (commit ${shortRevision(undoneCommit)})`}
+              </>
+            ) : (
+              <>
+                <strong>{fleet} is pinned</strong> and would{' '}
+                {ends ? 'follow Git again' : 'stay pinned'}
+              </>
+            )}
             {remaining.length > 0 && `: the revision still has the undone ${remaining.join(', ')}`}.
+            {appliesAgain &&
+              ' The fleet then gets no new configuration until you revert or correct that in Git, or unpin the fleet.'}
             {waitingAgents !== undefined &&
               ` Its agents from other fleets (${String(waitingAgents)}) would change only when the pin ends.`}
           </li>

@@ -257,13 +257,24 @@ final class PlanFormatter {
             return "%s is pinned to %s; this revision ends the pin".formatted(fleet, revision);
         }
         List<String> remaining = pin.at("remaining").textsOrEmpty();
-        return (is(pin, "appliesAgain")
-                        ? "%s would be pinned to %s again".formatted(fleet, revision)
-                        : "%s is pinned to %s and stays pinned".formatted(fleet, revision))
-                + (remaining.isEmpty()
+        String settings =
+                remaining.isEmpty()
                         ? ""
                         : ": this revision still has the reverted "
-                                + OutputText.plain(String.join(", ", remaining)));
+                                + OutputText.plain(String.join(", ", remaining));
+        if (!is(pin, "appliesAgain")) {
+            return "%s is pinned to %s and stays pinned%s".formatted(fleet, revision, settings);
+        }
+        String commit = plain(pin, "undoneCommit");
+        return ("%s would be pinned to %s again, so that its hosts do not get what an operator undid%s%s;"
+                        + " the fleet then gets no new configuration until you revert or correct that in Git, or unpin the fleet")
+                .formatted(
+                        fleet,
+                        revision,
+                        commit.isEmpty()
+                                ? ""
+                                : " (commit %s)".formatted(ShortRevision.compact(commit)),
+                        settings);
     }
 
     private static String withoutRollout(Value fleet) {

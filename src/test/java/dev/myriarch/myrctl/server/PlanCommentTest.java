@@ -50,18 +50,22 @@ final class PlanCommentTest {
     }
 
     @Test
-    void aPinThatWouldApplyAgainIsNotCalledPresent() {
+    void aPinThatWouldApplyAgainComesWithItsCauseAndWhatEndsIt() {
         Value plan =
                 Json.read(
                         """
                         {"valid": true, "agents": 2, "changed": 0, "pins": [
-                          {"fleet": "live", "revision": "abc1234", "ends": false, "remaining": [], "appliesAgain": true},
+                          {"fleet": "live", "revision": "abc1234", "ends": false, "remaining": [], "appliesAgain": true,
+                           "undoneCommit": "62f96c74b13d"},
+                          {"fleet": "edge", "revision": "abc1234", "ends": false, "remaining": ["a::b"], "appliesAgain": true},
                           {"fleet": "test", "revision": "abc1234", "ends": false, "remaining": []}]}
                         """);
 
         assertThat(PlanFormatter.text(plan, Detail.NONE))
                 .contains(
-                        "live would be pinned to abc1234 again",
+                        "live would be pinned to abc1234 again, so that its hosts do not get what an operator undid (commit 62f96c7);"
+                                + " the fleet then gets no new configuration until you revert or correct that in Git, or unpin the fleet",
+                        "what an operator undid: this revision still has the reverted a::b; the fleet then",
                         "test is pinned to abc1234 and stays pinned");
     }
 

@@ -30,6 +30,7 @@ import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.PromotionOrder;
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.names.HostSecretNames;
+import dev.myriarch.lib.base.names.LegacyTexts;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.domain.IssueCode;
@@ -207,6 +208,7 @@ public record PlanBodies(
     private GitOpsPlanPinDto pin(AssignmentDryRun.PinOutcome outcome) {
         Pin pin = outcome.pin();
         Optional<String> label = Optional.of(labels.apply(pin.fleet(), pin.revision()));
+        Optional<String> undone = LegacyTexts.undoneCommit(pin.request().reason());
         return switch (outcome.verdict()) {
             case FleetRenderer.Verdict.Ends _ ->
                     new GitOpsPlanPinDto(
@@ -216,7 +218,8 @@ public record PlanBodies(
                             true,
                             List.of(),
                             Optional.empty(),
-                            Optional.empty());
+                            Optional.empty(),
+                            undone);
             case FleetRenderer.Verdict.Stays(List<String> remaining) ->
                     new GitOpsPlanPinDto(
                             pin.fleet(),
@@ -225,7 +228,8 @@ public record PlanBodies(
                             false,
                             remaining,
                             Optional.of(outcome.waiting().size()).filter(agents -> agents > 0),
-                            Optional.of(true).filter(_ -> outcome.isRestored()));
+                            Optional.of(true).filter(_ -> outcome.isRestored()),
+                            undone);
         };
     }
 
