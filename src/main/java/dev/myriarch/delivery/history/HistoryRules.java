@@ -152,7 +152,7 @@ final class HistoryRules {
                     State.REPLACED,
                     FleetReasons.undone(history, history.indexOf(entry.sample().undoneBy())));
         }
-        if (index > promoted && index != assigned) {
+        if (index > promoted && index != assigned && !isPinnedOncePromoted(index)) {
             return entry.isHotfix()
                     ? ended(index, State.REPLACED, FleetReasons.HOTFIX_ENDED)
                     : new Status(
@@ -175,6 +175,22 @@ final class HistoryRules {
                     FleetReasons.pinned(pin, history, index, facts));
         }
         return delivered(index);
+    }
+
+    /**
+     * Whether the next promotion of the entry is on its way, but brings only what the pin
+     * withholds. The soak is then not what keeps it from the hosts.
+     */
+    private boolean isPinnedOncePromoted(int index) {
+        Map.Entry<Integer, Stage> next = stages.ceilingEntry(index);
+        return index > assigned
+                && entry(index).kinds().contains(RolloutKind.CONFIG)
+                && !entry(index).isHotfix()
+                && next != null
+                && next.getValue().state() != Stage.State.HELD
+                && facts.pin()
+                        .filter(pin -> next.getKey() <= indexOf(pin.reverted().revision()))
+                        .isPresent();
     }
 
     private HistoryReason awaitedPromotion(int index) {

@@ -3,6 +3,8 @@ package dev.myriarch.delivery.promotion;
 import static dev.myriarch.delivery.promotion.PromotionLab.AFTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.history.HistoryReason;
+import dev.myriarch.delivery.history.RecordedHistories;
 import dev.myriarch.delivery.recovery.FleetReverts;
 import dev.myriarch.fleet.assignment.FleetRenderer.Verdict;
 import dev.myriarch.fleet.assignment.Pin;
@@ -13,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A commit removes an upstream fleet after an undo, when production's pin has ended by itself. */
+/** A commit removes an upstream fleet after an undo, when the server has ended production's pin. */
 final class RemovedUpstreamPgTest {
     private static final String AFTER_BOTH = AFTER.replace("staging", "staging, qa");
     private static final String AFTER_QA = AFTER.replace("staging", "qa");
@@ -95,6 +97,18 @@ final class RemovedUpstreamPgTest {
     }
 
     @Test
+    void theStatusNamesThePinWhileTheUndoneChangeSoaksInTheNewUpstreamFleet() {
+        RecordedHistories histories = new RecordedHistories(lab.database);
+        undoIn(AFTER, "staging");
+        assertThat(reason(histories)).isEqualTo("BLOCKED PROMOTION");
+
+        lab.fleets.put("production", AFTER_QA);
+        String replaced = lab.commit();
+        assertThat(lab.stage(replaced)).startsWith("soaking");
+        assertThat(reason(histories)).isEqualTo("BLOCKED REVERTED");
+    }
+
+    @Test
     void restoresNoPinForARenamedUpstreamFleet() {
         undoIn(AFTER, "staging");
 
@@ -129,6 +143,13 @@ final class RemovedUpstreamPgTest {
             lab.pass();
             lab.database.clock().advance(Duration.ofSeconds(30));
         }
+    }
+
+    private static String reason(RecordedHistories histories) {
+        histories.record();
+        HistoryReason reason =
+                histories.reader().read().status("production").reason().orElseThrow();
+        return reason.outlook() + " " + reason.code();
     }
 
     private boolean plansPin() {
