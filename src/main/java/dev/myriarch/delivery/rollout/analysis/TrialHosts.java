@@ -187,7 +187,8 @@ record TrialHosts(
         if (waiting.isEmpty()) {
             return Optional.empty();
         }
-        List<AnalyzedTarget> available = available(waiting);
+        List<AnalyzedTarget> available =
+                isTried ? available(waiting) : retriedIfAny(available(waiting));
         boolean isBusy = undecided.contains(change);
         if (isBusy && !isTried) {
             return Optional.of(List.of());
@@ -218,6 +219,13 @@ record TrialHosts(
             return Optional.empty();
         }
         return Optional.of(isBusy ? List.of() : capable.isEmpty() ? available : capable);
+    }
+
+    /** Otherwise each retry could give a change that has worked nowhere to one more host. */
+    private static List<AnalyzedTarget> retriedIfAny(List<AnalyzedTarget> available) {
+        List<AnalyzedTarget> retried =
+                available.stream().filter(each -> each.state().attempt() > 0).toList();
+        return retried.isEmpty() ? available : retried;
     }
 
     /** A target that waits for a maintenance window would hold up those whose window is open. */

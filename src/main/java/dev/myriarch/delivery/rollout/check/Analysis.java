@@ -233,6 +233,14 @@ public record Analysis(
                 new Schedule(due, observed), progress, release, next, proven, doubts, notChecked);
     }
 
+    /** Without the trial hosts that earlier rounds have chosen; the next round chooses again. */
+    public Analysis withoutTrialHosts() {
+        var permit =
+                new StartPermit(
+                        release.throughWave(), Set.of(), release.since(), release.failedTrial());
+        return new Analysis(schedule, progress, permit, findings, proven, doubts, notChecked);
+    }
+
     /** A round that took long is no outage, so the next one must not count as overdue. */
     public Analysis dueNoEarlierThan(Instant now) {
         return schedule.nextAt.isAfter(now)

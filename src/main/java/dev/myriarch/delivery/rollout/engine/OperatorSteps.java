@@ -9,6 +9,7 @@ import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetReason;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
+import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.decision.BacklogRules;
 import dev.myriarch.delivery.rollout.decision.ConfigGate;
@@ -218,6 +219,10 @@ public final class OperatorSteps {
         AnalysisSteps.noteReopening(draft);
         AnalysisSteps.restart(
                 draft, each -> each.severity() == CheckFinding.Severity.FAIL && !again.isEmpty());
+        if (!again.isEmpty()) {
+            // The analysis may have chosen the next host while the retried one counted as failed.
+            draft.analysis().map(Analysis::withoutTrialHosts).ifPresent(draft::setAnalysis);
+        }
         UnprovenWaves.resetAcknowledged(draft);
         draft.change(
                 new RolloutChange.RetryTargets(

@@ -273,6 +273,30 @@ final class CanaryAnalysisPgTest {
     }
 
     @Test
+    void aRetryAfterARollbackGivesTheChangeToNoOtherHostOfTheWave() {
+        try (ReportingFleet fleet =
+                new ReportingFleet(3, ONE_WAVE + "rollbackFailedAgents: true", ON, HEALTHY)) {
+            fleet.rollOut("bad", UNAUTHORIZED);
+            fleet.runFor(MINUTES);
+            List<String> first =
+                    fleet.database.rollouts().rolledBackAfterFailure(fleet.rollout()).hosts();
+            assertThat(first).hasSize(1);
+
+            for (int retry = 0; retry < 2; retry++) {
+                fleet.act(OperatorAction.RETRY_FAILED);
+                assertThat(fleet.runUntilStopped().state().status()).isEqualTo(PAUSED);
+                fleet.runFor(MINUTES);
+                assertThat(
+                                fleet.database
+                                        .rollouts()
+                                        .rolledBackAfterFailure(fleet.rollout())
+                                        .hosts())
+                        .isEqualTo(first);
+            }
+        }
+    }
+
+    @Test
     void aRetryLongAfterARollbackIsComparedWithTheReportsSince() {
         try (ReportingFleet fleet =
                 new ReportingFleet(1, WAVES + "rollbackFailedAgents: true", ON, HEALTHY)) {
