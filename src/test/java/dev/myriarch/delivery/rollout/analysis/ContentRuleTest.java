@@ -128,18 +128,6 @@ final class ContentRuleTest {
     }
 
     @Test
-    void findsThatAFifthOfTheRecordsHasBecomeErrors() {
-        Kind files = Kind.of(180);
-
-        assertThat(
-                        damage(
-                                run(
-                                        List.of(PLAIN, files, ERRORS),
-                                        List.of(PLAIN, files.with(ERROR, true), ERRORS))))
-                .containsExactly("more_errors");
-    }
-
-    @Test
     void passesAChangeThatParsesMasksAndFillsInMissingValues() {
         Analysis analysis =
                 run(

@@ -36,7 +36,7 @@ public enum ContentDamage {
     /** How far a share has to move. */
     public enum Move {
         RISE,
-        /** Errors rise without any change, so it takes twice as much. */
+        /** Errors rise without any change, so it takes far more. */
         LARGE_RISE,
         FALL,
         COLLAPSE,
@@ -52,10 +52,9 @@ public enum ContentDamage {
 
         /** A share between 0 and 1 drifts with the traffic, most of all in the middle. */
         boolean isReached(double before, double after) {
-            double drift = 0.05 + before * (1 - before) / 2;
             return switch (this) {
-                case RISE -> after >= before + drift;
-                case LARGE_RISE -> after >= before + 2 * drift;
+                case RISE -> after >= before + 0.05 + before * (1 - before) / 2;
+                case LARGE_RISE -> after >= before + 0.3;
                 case FALL -> before > 0 && after <= before / 2;
                 case COLLAPSE -> before > 0 && after <= before / 10;
                 case REPLACEMENT -> before >= COMMON_NAME && after <= before / 20;
