@@ -76,7 +76,9 @@ record Outcome(
         if (change.isGood()) {
             return harm.isEmpty();
         }
-        return (!harm.isEmpty() || change.group() == Case.Group.CANNOT_START)
+        // A loss of masking pauses before the first host.
+        boolean reachedNoHost = changed.isEmpty() && reason.startsWith("pipeline_changed");
+        return (!harm.isEmpty() || reachedNoHost || change.group() == Case.Group.CANNOT_START)
                 && harm.keySet().stream()
                         .map(host -> host.replace(change.name() + "-senders-", change.name() + "-"))
                         .allMatch(changed::contains);
