@@ -73,6 +73,11 @@ public record Circumstances(
          * Skipping the wait would also promote another commit that failed or was undone upstream.
          */
         CARRIES_FAILURE,
+        /**
+         * The promotion knows a commit of the entry only as a part of a later revision, as when the
+         * leader has missed its sync. {@code commit promote} rejects such a commit.
+         */
+        PART_OF_LATER_REVISION,
         /** The upstream fleet has nothing from before the change to compare with. */
         UNCONFIRMABLE,
         /** The soak is paused because the destination of the upstream fleet is unavailable. */

@@ -66,6 +66,9 @@ record FleetFacts(
         /** See {@link Circumstances.Fact#CARRIES_FAILURE}. */
         boolean carriesFailure(Stage stage);
 
+        /** See {@link Circumstances.Fact#PART_OF_LATER_REVISION}. */
+        boolean isPartOfLaterRevision(int index, Followed followed);
+
         /** The processors that a boundary requires now, and did not in the assigned revision. */
         List<String> unenforced();
     }

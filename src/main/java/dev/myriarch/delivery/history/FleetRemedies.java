@@ -202,6 +202,23 @@ final class FleetRemedies implements FleetFacts.Remedies {
     }
 
     @Override
+    public boolean isPartOfLaterRevision(int index, FleetFacts.Followed followed) {
+        Set<String> waiting =
+                followed.stages().stream().map(Stage::revision).collect(Collectors.toSet());
+        HistoryEntry entry = history.entries().get(index);
+        // A commit that is itself a waiting revision needs no log.
+        if (entry.commits().stream().allMatch(each -> waiting.contains(each.sha()))) {
+            return false;
+        }
+        String since = followed.revision().isEmpty() ? entry.revision() : followed.revision();
+        return logs
+                .apply(Set.of(since))
+                .between(history.fleet(), history.revisionBefore(index), entry.revision())
+                .stream()
+                .anyMatch(each -> !waiting.contains(each.revision()));
+    }
+
+    @Override
     public List<String> unenforced() {
         Snapshot active = assignments.evaluated();
         return active.fleet(history.fleet())

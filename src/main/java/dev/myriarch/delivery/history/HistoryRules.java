@@ -205,9 +205,12 @@ final class HistoryRules {
                 .map(reason ->
                         reason.with(
                                 reason.circumstances()
+                                        .plus(Circumstances.Fact.REVERTED_HERE, wasReverted(index))
                                         .plus(
-                                                Circumstances.Fact.REVERTED_HERE,
-                                                wasReverted(index))))
+                                                Circumstances.Fact.PART_OF_LATER_REVISION,
+                                                facts.remedies()
+                                                        .isPartOfLaterRevision(
+                                                                index, facts.followed()))))
                 .or(() ->
                         Optional.ofNullable(stages.lowerKey(index))
                                 .flatMap(history::at)

@@ -324,6 +324,11 @@ final class HistoryRulesTest {
         }
 
         @Override
+        public boolean isPartOfLaterRevision(int index, FleetFacts.Followed followed) {
+            return false;
+        }
+
+        @Override
         public boolean carriesFailure(Stage stage) {
             return false;
         }

@@ -289,8 +289,9 @@ final class PromotionQuestions {
      * so behind such a commit it works only as a hotfix.
      */
     private static boolean canPromote(HistoryReason reason) {
-        return !reason.has(Fact.CARRIES_FAILURE)
-                || reason.action(HistoryAction.Kind.HOTFIX).isPresent();
+        return !reason.has(Fact.PART_OF_LATER_REVISION)
+                && (!reason.has(Fact.CARRIES_FAILURE)
+                        || reason.action(HistoryAction.Kind.HOTFIX).isPresent());
     }
 
     private static Optional<NextAnswer> promote(Situation at, HistoryAction.Kind operation) {
@@ -300,6 +301,7 @@ final class PromotionQuestions {
 
                 // The fleet may already have the commit as a hotfix.
                 .filter(entry -> entry.status().reason().code() == Code.PROMOTION)
+                .filter(entry -> !entry.status().reason().has(Fact.PART_OF_LATER_REVISION))
                 // An entry has no own commit if it is a shared edit that the fleet overrides.
                 .flatMap(entry -> entry.commits().stream().findFirst())
                 .map(commit -> at.onCommit(Kind.PROMOTE, commit));

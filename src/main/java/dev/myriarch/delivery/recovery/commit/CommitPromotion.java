@@ -3,6 +3,7 @@ package dev.myriarch.delivery.recovery.commit;
 import dev.myriarch.delivery.history.RevisionLabels;
 import dev.myriarch.delivery.promotion.PromotionChoice;
 import dev.myriarch.delivery.promotion.SoakSkips;
+import dev.myriarch.delivery.promotion.Stages;
 import dev.myriarch.delivery.recovery.plan.PromotionPlanner;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -44,9 +45,7 @@ public record CommitPromotion(SoakSkips skips, PromotionPlanner planner) {
                                                 carried.stage().revision().equals(revision)));
         if (whole.isEmpty()) {
             return new FleetAction.Skip(
-                    fleet,
-                    FleetAction.Reason.NONE,
-                    "the commit does not await promotion to fleet " + fleet);
+                    fleet, FleetAction.Reason.NONE, notWaiting(fleet, revision));
         }
         PromotionChoice choice = whole.get();
         List<String> notes = new ArrayList<>();
@@ -99,5 +98,17 @@ public record CommitPromotion(SoakSkips skips, PromotionPlanner planner) {
                 fleet,
                 choice,
                 planner.plan(active, declared, choice, notes, isOver).action().orElseThrow());
+    }
+
+    /** A revision that the promotion does not know may still be a part of one that waits. */
+    private String notWaiting(String fleet, String revision) {
+        String text = "the commit does not await promotion to fleet " + fleet;
+        return skips.store()
+                .find(fleet)
+                .filter(each -> each.indexOf(revision) < 0 && !Stages.waiting(each).isEmpty())
+                .map(_ ->
+                        "%s on its own; see what waits with: myrctl fleet promote %s --dry-run"
+                                .formatted(text, fleet))
+                .orElse(text);
     }
 }
