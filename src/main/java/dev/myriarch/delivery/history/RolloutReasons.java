@@ -291,7 +291,9 @@ public final class RolloutReasons {
                                 "myrctl rollout accept-finding %s %s%s"
                                         .formatted(
                                                 rollout.id(),
-                                                ShellWords.quote(each.subject().id()),
+                                                ShellWords.quote(
+                                                        each.idAmong(
+                                                                DataFlowNotes.findings(rollout))),
                                                 HistoryAction.REASON))
                         .collect(Collectors.joining(" && "));
         String fleet = rollout.change().fleet();

@@ -129,7 +129,7 @@ public record CommitAcceptance(
                             OperatorAction.ACCEPT_FINDING,
                             by,
                             reason,
-                            pause.finding().subject().id()));
+                            pause.finding().subject().exactId()));
         }
         FailureAcceptance.Result _ =
                 failures.accept(

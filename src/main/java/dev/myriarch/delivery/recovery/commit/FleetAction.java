@@ -140,7 +140,7 @@ public sealed interface FleetAction {
                                             .map(each ->
                                                     each.rollout()
                                                             + " "
-                                                            + each.finding().subject().id()),
+                                                            + each.finding().subject().exactId()),
                                     marks.stream().map(Mark::id),
                                     laterFleets.stream())
                             .flatMap(each -> each));

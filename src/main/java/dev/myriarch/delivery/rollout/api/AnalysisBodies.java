@@ -89,7 +89,9 @@ final class AnalysisBodies {
                                                 each.wave(),
                                                 result(rollout, each).text()))
                                 .toList(),
-                        findings.stream().map(each -> finding(each, names)).toList(),
+                        findings.stream()
+                                .map(each -> finding(each, each.idAmong(findings), names))
+                                .toList(),
                         Stream.concat(unproven.stream(), Checks.unproven(rollout).stream())
                                 .toList(),
                         Optional.of(uncovered).filter(each -> !each.isEmpty()),
@@ -204,11 +206,12 @@ final class AnalysisBodies {
         };
     }
 
-    private static AnalysisFindingDto finding(CheckFinding finding, Map<String, String> names) {
+    private static AnalysisFindingDto finding(
+            CheckFinding finding, String id, Map<String, String> names) {
         Subject subject = finding.subject();
         Optional<Measurement> measured = finding.measurement();
         return new AnalysisFindingDto(
-                subject.id(),
+                id,
                 subject.code().text(),
                 finding.severity().text(),
                 finding.text(),

@@ -154,6 +154,22 @@ public record CheckFinding(
                 subject, severity, text, extent, Optional.empty(), Optional.empty());
     }
 
+    /**
+     * The ID that users see. Scripts know the short one, so it stays unless it would also name a
+     * finding about something else.
+     *
+     * @param all the findings of the rollout, also the accepted ones
+     */
+    public String idAmong(List<CheckFinding> all) {
+        String id = subject.id();
+        boolean isAmbiguous =
+                !subject.maskingLoss().isEmpty()
+                        && all.stream()
+                                .map(CheckFinding::subject)
+                                .anyMatch(each -> !each.equals(subject) && each.id().equals(id));
+        return isAmbiguous ? subject.exactId() : id;
+    }
+
     public boolean isOpen() {
         return acceptance.isEmpty();
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param detail tells apart findings about one component, such as two warnings; may be empty
  * @param maskingLoss a hash of what a processor no longer masks, so that an acceptance covers no
- *     other loss; empty for other findings. It is not part of the {@link #id}
+ *     other loss; empty for other findings. It is only part of the {@link #exactId}
  */
 public record Subject(
         FindingCode code,
@@ -18,6 +18,7 @@ public record Subject(
         Optional<FlowSignal> signal,
         String detail,
         String maskingLoss) {
+    private static final int LOSS_DIGITS = 8;
 
     public Subject(
             FindingCode code,
@@ -50,5 +51,10 @@ public record Subject(
                 + component.map(each -> ":" + each.kind().text() + ":" + each.id()).orElse("")
                 + signal.map(each -> ":" + each.text()).orElse("")
                 + (detail.isEmpty() ? "" : ":" + detail);
+    }
+
+    /** The {@link #id}, with a suffix that tells apart the losses of masking of one processor. */
+    public String exactId() {
+        return maskingLoss.isEmpty() ? id() : id() + ":" + maskingLoss.substring(0, LOSS_DIGITS);
     }
 }

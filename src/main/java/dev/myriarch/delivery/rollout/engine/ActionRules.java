@@ -191,7 +191,7 @@ public final class ActionRules {
         }
         List<String> open =
                 DataFlowNotes.acceptable(rollout).stream()
-                        .map(each -> each.subject().id())
+                        .map(each -> each.idAmong(DataFlowNotes.findings(rollout)))
                         .toList();
         return Optional.of(
                 status != RolloutStatus.PAUSED || open.isEmpty()

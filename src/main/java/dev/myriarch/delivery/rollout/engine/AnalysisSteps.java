@@ -367,7 +367,7 @@ final class AnalysisSteps {
         draft.setAnalysis(after);
         List<CheckFinding> fresh =
                 after.regressions().stream()
-                        .filter(each -> !known.contains(each.subject().id()))
+                        .filter(each -> !known.contains(each.subject().exactId()))
                         .toList();
         if (!fresh.isEmpty()) {
             String text = "regression after the rollout completed: " + FindingTexts.list(fresh);
@@ -391,7 +391,7 @@ final class AnalysisSteps {
     }
 
     private static List<String> ids(List<CheckFinding> findings) {
-        return findings.stream().map(each -> each.subject().id()).toList();
+        return findings.stream().map(each -> each.subject().exactId()).toList();
     }
 
     /** Pauses the rollout if a finding needs an operator, whatever {@code onFailure} says. */
@@ -457,11 +457,14 @@ final class AnalysisSteps {
 
     /** The open findings that a request accepts. */
     static List<CheckFinding> acceptedBy(Rollout rollout, OperatorAction action, String finding) {
+        List<CheckFinding> all = DataFlowNotes.findings(rollout);
         return DataFlowNotes.acceptable(rollout).stream()
                 .filter(each ->
                         action == OperatorAction.ACCEPT_VOLUME_DROP
                                 ? each.subject().code().isVolumeDrop()
-                                : finding.isEmpty() || each.subject().id().equals(finding))
+                                : finding.isEmpty()
+                                        || each.idAmong(all).equals(finding)
+                                        || each.subject().exactId().equals(finding))
                 .toList();
     }
 

@@ -1,12 +1,14 @@
 package dev.myriarch.delivery.rollout.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
+import dev.myriarch.testing.TestRepository;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +37,35 @@ final class MaskingGatePgTest {
                                         "logs: mask no longer finds secrets; the matching declaration is {processor: transform/mask, signal: logs, effect: leavesPath}");
                     });
 
-            fleet.act(OperatorAction.ACCEPT_FINDING);
+            fleet.act(OperatorAction.ACCEPT_FINDING, FINDING);
+            assertThat(fleet.runUntilStopped().state().status()).isEqualTo(RolloutStatus.COMPLETED);
+        }
+    }
+
+    @Test
+    void hostsThatLoseDifferentMaskingNeedAnAcceptanceEach() {
+        try (ReportingFleet fleet = masked("pause")) {
+            fleet.objects = all -> withShop(all, steps("emails, cards"), "shop");
+            fleet.commit("good", ReportingFleet.ON);
+            fleet.add(3, Map.of("team", "shop"));
+            fleet.runFor(Duration.ofMinutes(10));
+            fleet.objects = all -> withShop(all, steps("emails, cards"), "none");
+            List<CheckFinding> losses = pausing(find(fleet, "cards"));
+            assertThat(losses).hasSize(2);
+
+            assertThatThrownBy(() -> fleet.act(OperatorAction.ACCEPT_FINDING, FINDING))
+                    .hasMessageContaining("these are open: " + FINDING + ":");
+            fleet.act(OperatorAction.ACCEPT_FINDING, losses.getFirst().idAmong(losses));
+            fleet.runFor(Duration.ofMinutes(1));
+            assertThat(pausing(fleet.rollout()))
+                    .extracting(CheckFinding::text)
+                    .containsExactly(losses.getLast().text());
+            assertThat(fleet.started()).isEmpty();
+
+            // A repeated request must not accept the loss that is left.
+            assertThatThrownBy(() -> fleet.act(OperatorAction.ACCEPT_FINDING, FINDING))
+                    .hasMessageContaining("these are open: " + losses.getLast().idAmong(losses));
+            fleet.act(OperatorAction.ACCEPT_FINDING, losses.getLast().idAmong(losses));
             assertThat(fleet.runUntilStopped().state().status()).isEqualTo(RolloutStatus.COMPLETED);
         }
     }
@@ -91,18 +121,7 @@ final class MaskingGatePgTest {
         try (ReportingFleet fleet = masked("pause")) {
             fleet.add(3, Map.of("team", "shop"));
             fleet.runFor(Duration.ofMinutes(3));
-            fleet.objects =
-                    all ->
-                            all.object(
-                                            "Blueprint",
-                                            "plain",
-                                            "config:\n"
-                                                    + ReportingFleet.config("good", "").indent(2))
-                                    .object(
-                                            "Fleet",
-                                            "shop",
-                                            "selector: {matchAttributes: {team: shop}}\npriority: 10\nblueprint: plain\n"
-                                                    + ReportingFleet.ON);
+            fleet.objects = all -> withShop(all, "", "shop");
             Rollout move = fleet.rollOut("good", Rates.HEALTHY);
 
             assertThat(move.change().fleet()).isEqualTo("shop");
@@ -113,13 +132,30 @@ final class MaskingGatePgTest {
         }
     }
 
+    /** Adds a fleet that takes the hosts of this team. */
+    private static TestRepository withShop(TestRepository all, String steps, String team) {
+        return all.object(
+                        "Blueprint",
+                        "shop",
+                        steps + "config:\n" + ReportingFleet.config("good", "").indent(2))
+                .object(
+                        "Fleet",
+                        "shop",
+                        "selector: {matchAttributes: {team: %s}}\npriority: 10\nblueprint: shop\n%s"
+                                .formatted(team, ReportingFleet.ON));
+    }
+
     private static List<CheckFinding> pausing(Rollout rollout) {
         return rollout.analysis().orElseThrow().pausing();
     }
 
     private static Rollout find(ReportingFleet fleet, String kinds) {
-        fleet.blueprint = "steps: {logs: [{use: mask@1, with: {find: [%s]}}]}\n".formatted(kinds);
+        fleet.blueprint = steps(kinds);
         return fleet.rollOut("good", Rates.HEALTHY);
+    }
+
+    private static String steps(String kinds) {
+        return "steps: {logs: [{use: mask@1, with: {find: [%s]}}]}\n".formatted(kinds);
     }
 
     private static ReportingFleet masked(String onUndeclaredEffect) {
