@@ -236,11 +236,21 @@ public record TestAgent(AgentView view) {
     }
 
     public TestAgent unhealthy(String error, Instant at) {
+        return faulty(new Health(false, "StatusPermanentError", error, at), error);
+    }
+
+    /** The health of a standalone Bridge. */
+    public TestAgent readyPods(int ready, int desired, Instant at) {
+        Health health = new Health(ready == desired, ready + "/" + desired, "", at);
+        return health.healthy() ? with(health) : faulty(health, health.status());
+    }
+
+    private TestAgent faulty(Health health, String cause) {
         History history = view.history();
-        return with(new Health(false, "StatusPermanentError", error, at))
+        return with(health)
                 .with(
                         new History(
-                                Optional.of(new Fault(error, at)),
+                                Optional.of(new Fault(cause, health.at())),
                                 history.rejection(),
                                 history.longGapEndedAt(),
                                 history.processChangedAt(),

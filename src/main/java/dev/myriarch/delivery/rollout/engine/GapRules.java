@@ -59,13 +59,15 @@ final class GapRules {
                         "the agent lost its connection during the bake time"));
     }
 
-    /** Counts like a restart that the agent reports while it is connected. */
+    /**
+     * Counts like a restart that the agent reports while it is connected, unless it is a Bridge's.
+     */
     private static Optional<Verdict> newProcess(
             DecisionContext context, RolloutTarget target, AgentView agent, Instant since) {
         Observations seen = target.observations().unwell(target.observations().wasHealthy());
         return agent.history()
                 .processChangedAt()
-                .filter(since::isBefore)
+                .filter(at -> at.isAfter(since) && !WorkloadRules.isWorkload(agent))
                 .map(at ->
                         HealthRules.isCrashLoop(seen) || !mayBeginAgain(context, target, at)
                                 ? HealthRules.crashLoop(context, target)

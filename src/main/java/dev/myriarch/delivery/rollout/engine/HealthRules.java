@@ -38,6 +38,11 @@ final class HealthRules {
         if (refusal.isPresent()) {
             return ApplyRules.refused(context, target, refusal.get());
         }
+        if (WorkloadRules.isWorkload(agent)) {
+            return GapRules.judge(context, target, agent, since)
+                    .or(() -> WorkloadRules.untilRestarted(context, target, agent, since))
+                    .orElseGet(() -> healthy(context, target, agent, since));
+        }
         // Before the gap rules, which may move the start of the wait past the fault.
         Optional<AgentView.Fault> fault =
                 agent.history().fault().filter(each -> each.at().isAfter(since));

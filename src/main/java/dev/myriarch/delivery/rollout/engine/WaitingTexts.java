@@ -103,6 +103,10 @@ final class WaitingTexts {
     }
 
     private static String unconfirmed(DecisionContext context, TargetView view) {
+        if (view.target().state().status() == TargetStatus.VERIFYING
+                && view.agent().filter(WorkloadRules::isWorkload).isPresent()) {
+            return "the Bridge has not reported that the workload's pods are replaced and ready";
+        }
         return ApplyRules.awaitsValidationRetry(context, view)
                 ? "the validation of the configuration timed out on %s; give the host more CPU and memory"
                         .formatted(host(view))
