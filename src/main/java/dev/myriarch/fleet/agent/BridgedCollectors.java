@@ -11,17 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Lists the collectors behind Bridges in operator mode. Such a Bridge's health has a component
  * {@code namespace/name} for each collector resource, and below it one for each pod.
  */
 public final class BridgedCollectors {
-    /** The status of a resource: ready and total replicas. */
-    private static final Pattern REPLICAS = Pattern.compile("([0-9]{1,6})/([0-9]{1,6})");
-
     private BridgedCollectors() {}
 
     /**
@@ -58,15 +53,17 @@ public final class BridgedCollectors {
                         .count();
         // The Bridge calls every pod in phase Running healthy, also one whose container keeps
         // crashing.
-        Matcher replicas =
-                REPLICAS.matcher(
+        Optional<ReplicaCount> replicas =
+                ReplicaCount.parse(
                         fields(health).get("status") instanceof Value.Text(String status)
                                 ? status
                                 : "");
-        if (replicas.matches()) {
-            long ready = Long.parseLong(replicas.group(1));
-            healthy = pods.isEmpty() ? ready : Math.min(healthy, ready);
-            total = Math.max(Math.max(total, healthy), Long.parseLong(replicas.group(2)));
+        if (replicas.isPresent()) {
+            ReplicaCount count = replicas.get();
+            // The stored health of a large cluster lacks some pods.
+            long unlisted = Math.max(0, count.total() - total);
+            healthy = Math.min(healthy + unlisted, count.ready());
+            total += unlisted;
         }
         Map<String, Long> counts =
                 new HashMap<>(

@@ -2,12 +2,9 @@ package dev.myriarch.app.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.proto.AgentConfigFile;
 import dev.myriarch.lib.proto.AgentToServer;
-import dev.myriarch.lib.proto.ComponentHealth;
 import dev.myriarch.lib.proto.ServerToAgent;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.sim.Population;
@@ -15,9 +12,9 @@ import dev.myriarch.sim.Profiles;
 import dev.myriarch.sim.SimOptions;
 import dev.myriarch.sim.Simulation;
 import dev.myriarch.sim.connection.Target;
-import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.BridgeMessages;
 import dev.myriarch.testing.Browser;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.ProcessUnderTest;
@@ -31,7 +28,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -42,8 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Simulated pods, a real read-only collector and the messages of a Bridge in operator mode, grouped
- * in a browser. The Bridge's messages are written here, not recorded. web/e2e/kubernetes.mjs has
- * the steps.
+ * in a browser. web/e2e/kubernetes.mjs has the steps.
  */
 class KubernetesViewScenarioTest {
 
@@ -70,6 +65,8 @@ class KubernetesViewScenarioTest {
                 hostnamePattern: "gateway-{n}"
                 attributes: {site.type: kubernetes, k8s.namespace.name: telemetry, k8s.statefulset.name: gateway}
             """;
+
+    private static final String NAME = "observability/traces";
 
     private static final String RESOURCE =
             """
@@ -112,7 +109,7 @@ class KubernetesViewScenarioTest {
             AgentId stopped = new AgentId(new UUID(1, 1));
             AgentId bridge = new AgentId(new UUID(1, 2));
             send(http, server, bridge(stopped, 0));
-            AgentToServer.Builder goodbye = AgentMessages.of(stopped, 1);
+            AgentToServer.Builder goodbye = BridgeMessages.next(stopped, 1);
             goodbye.getAgentDisconnectBuilder();
             send(http, server, goodbye);
             send(http, server, bridge(bridge, 0));
@@ -139,34 +136,11 @@ class KubernetesViewScenarioTest {
 
     /** Three pods are running, and one of them is not ready. */
     private static AgentToServer.Builder bridge(AgentId id, int sequence) {
-        AgentToServer.Builder message = AgentMessages.of(id, sequence);
-        message.getAgentDescriptionBuilder()
-                .addIdentifyingAttributes(
-                        AgentMessages.attribute(
-                                "service.name", "io.opentelemetry.operator-opamp-bridge"))
-                .addNonIdentifyingAttributes(
-                        AgentMessages.attribute("opentelemetry.io/opamp.bridge.mode", "operator"))
-                .addNonIdentifyingAttributes(
-                        AgentMessages.attribute("k8s.cluster.name", "prod-us"));
-        ComponentHealth running =
-                ComponentHealth.newBuilder().setHealthy(true).setStatus("Running").build();
-        ComponentHealth.Builder traces =
-                ComponentHealth.newBuilder().setHealthy(true).setStatus("2/3");
-        List.of("a", "b", "c")
-                .forEach(pod ->
-                        traces.putComponentHealthMap("observability/traces-" + pod, running));
+        AgentToServer.Builder message =
+                BridgeMessages.operator(id, "prod-us").setSequenceNum(sequence);
         message.getHealthBuilder()
-                .setHealthy(true)
-                .putComponentHealthMap("observability/traces", traces.build());
-        message.getEffectiveConfigBuilder()
-                .getConfigMapBuilder()
-                .putConfigMap(
-                        "observability/traces",
-                        AgentConfigFile.newBuilder()
-                                .setContentType("yaml")
-                                .setBody(ByteString.copyFromUtf8(RESOURCE))
-                                .build());
-        return message;
+                .putComponentHealthMap(NAME, BridgeMessages.collector(NAME, 2, 3));
+        return message.setEffectiveConfig(BridgeMessages.file(NAME, RESOURCE));
     }
 
     private static void send(HttpClient http, DevServer server, AgentToServer.Builder message)

@@ -21,6 +21,8 @@ import java.util.stream.Stream;
  * @param version {@code service.version} without a leading v, or empty
  * @param bridge whether the attributes are those of a Bridge
  * @param bridgeModeLock why the mode of the Bridge forbids to configure it
+ * @param workload whether it is a standalone Bridge that derives its instance UID from the cluster
+ *     and the workload, so that two processes with that UID are never two machines
  * @param sdk whether it has an attribute {@code telemetry.sdk.*}
  * @param collectorHost whether it has the host attributes that a collector's opamp extension adds
  */
@@ -31,25 +33,29 @@ public record DescriptionSummary(
         String version,
         boolean bridge,
         Optional<String> bridgeModeLock,
+        boolean workload,
         boolean sdk,
         boolean collectorHost) {
     static final DescriptionSummary NONE =
-            new DescriptionSummary("", "", "", "", false, Optional.empty(), false, false);
+            new DescriptionSummary("", "", "", "", false, Optional.empty(), false, false, false);
 
     static DescriptionSummary of(
             Map<String, String> identifying, Map<String, String> nonIdentifying) {
         Description description =
                 new Description(identifying, nonIdentifying, Map.of(), Map.of(), 0);
         boolean bridge = BridgeLock.isBridge(identifying, nonIdentifying);
+        Optional<String> modeLock =
+                bridge
+                        ? BridgeLock.configLock(identifying, nonIdentifying, true)
+                        : Optional.empty();
         return new DescriptionSummary(
                 print(identifying, nonIdentifying),
                 description.serviceName(),
                 description.hostName(),
                 description.version(),
                 bridge,
-                bridge
-                        ? BridgeLock.configLock(identifying, nonIdentifying, true)
-                        : Optional.empty(),
+                modeLock,
+                bridge && modeLock.isEmpty() && nonIdentifying.containsKey("k8s.cluster.uid"),
                 Stream.concat(identifying.keySet().stream(), nonIdentifying.keySet().stream())
                         .anyMatch(key -> key.startsWith("telemetry.sdk.")),
                 nonIdentifying.containsKey("os.description")

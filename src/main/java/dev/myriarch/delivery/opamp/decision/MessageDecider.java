@@ -35,12 +35,19 @@ public final class MessageDecider {
             DescriptionDecider.capabilities(draft);
             report.health().ifPresent(health -> HealthDecider.decide(draft, health));
             report.effectiveConfig().ifPresent(c -> effective(draft, c));
-            report.remoteConfig().ifPresent(status -> ConfigDecider.status(draft, status));
+            status(draft.agent(), report).ifPresent(status -> ConfigDecider.status(draft, status));
             FailedMark.decide(draft);
             report.components().ifPresent(set -> ComponentsDecider.decide(draft, set));
             FieldDecider.decide(draft, report.fields());
         }
         return draft.finish(fullState);
+    }
+
+    private static Optional<AgentMessage.RemoteConfigReport> status(
+            KnownAgent agent, AgentMessage.Report report) {
+        return agent.kind() == AgentKind.BRIDGE
+                ? BridgeConfigStatus.of(agent, report)
+                : report.remoteConfig();
     }
 
     private static void effective(DecisionDraft draft, AgentMessage.EffectiveConfigReport report) {

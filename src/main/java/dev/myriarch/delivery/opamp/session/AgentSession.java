@@ -188,6 +188,10 @@ public final class AgentSession {
         return state.refreshedAt();
     }
 
+    boolean isWorkload() {
+        return state.agent().description().workload();
+    }
+
     public boolean isBridge() {
         return state.agent().kind() == AgentKind.BRIDGE;
     }

@@ -47,6 +47,9 @@ public final class OpampConversation {
     private final Map<AgentId, Refusal> refused = new LinkedHashMap<>();
     private final Map<AgentId, Instant> clones = new LinkedHashMap<>();
 
+    /** Agents that this connection takes over as soon as no other one holds them. */
+    private final Map<AgentId, Instant> standby = new LinkedHashMap<>();
+
     /** Clones that get their new UID in the response to their next message. */
     private final Map<AgentId, Instant> startingClones = new LinkedHashMap<>();
 
@@ -205,6 +208,9 @@ public final class OpampConversation {
         if (clones.containsKey(message.id()) && manager.isHeld(message.id())) {
             return newIdentity(message.id());
         }
+        if (standby.containsKey(message.id()) && manager.isHeld(message.id())) {
+            return new Reply.Answer(ServerMessages.unavailable(uid(message.id()), RETRY));
+        }
         return switch (manager.open(peer, channel, message)) {
             case SessionManager.Opening.Opened(AgentSession session) -> {
                 speaker = Optional.of(message.id());
@@ -220,6 +226,10 @@ public final class OpampConversation {
                     yield new Reply.Answer(ServerMessages.to(message.id()).build());
                 }
                 yield newIdentity(message.id());
+            }
+            case SessionManager.Opening.Standby _ -> {
+                remember(standby, message.id(), clock.instant());
+                yield new Reply.Answer(ServerMessages.unavailable(uid(message.id()), RETRY));
             }
             case SessionManager.Opening.Refused(String reason) -> {
                 remember(

@@ -179,6 +179,9 @@ public final class SessionManager {
 
         record Clone() implements Opening {}
 
+        /** Another pod of the same Bridge holds the agent, as during the Bridge's own update. */
+        record Standby() implements Opening {}
+
         /**
          * @param reason what the agent is told
          */
@@ -250,8 +253,12 @@ public final class SessionManager {
             return new Opening.Clone();
         }
         if (isFlapping(peer, channel, message, now)) {
+            Optional<AgentSession> holder = sessions.find(message.id());
+            holder.ifPresent(this::askForEverything);
+            if (holder.filter(AgentSession::isWorkload).isPresent()) {
+                return new Opening.Standby();
+            }
             conflicts.add(message.id(), peer, new ConflictCause.Copy(FLAPPING), now);
-            sessions.find(message.id()).ifPresent(this::askForEverything);
             return new Opening.Clone();
         }
         return switch (binding.bind(claim)) {
@@ -485,10 +492,13 @@ public final class SessionManager {
                 return new Processed.Clone();
             }
             Instant now = ports.clock().instant();
-            if (cloneDetector.isClone(session, peer, message, now)) {
+            boolean mayBeClone = !session.isWorkload();
+            if (mayBeClone && cloneDetector.isClone(session, peer, message, now)) {
                 return new Processed.Clone();
             }
-            if (session.channel().isEmpty() && flapDetector.isPollingClone(session, message, now)) {
+            if (mayBeClone
+                    && session.channel().isEmpty()
+                    && flapDetector.isPollingClone(session, message, now)) {
                 conflicts.add(session.id(), peer, new ConflictCause.Copy(POLLING), now);
                 return new Processed.Clone();
             }

@@ -126,13 +126,16 @@ public record AgentMessage(
      * @param body redacted; for a repeated report it is computed only if needed
      * @param tree the same, if the report is no repeat and is one file that parses
      * @param isTemporary it names the endpoint of taps and debug logs
+     * @param offeredFile hash of the unredacted file with the name that offers use; a standalone
+     *     Bridge reports its ConfigMap under that name
      */
     public record EffectiveConfigReport(
             ConfigHash hash,
             Supplier<byte[]> body,
             String contentType,
             Optional<Value> tree,
-            boolean isTemporary) {}
+            boolean isTemporary,
+            Optional<ConfigHash> offeredFile) {}
 
     public record RemoteConfigReport(
             Optional<ConfigHash> hash, RemoteConfigStatus status, String error) {}

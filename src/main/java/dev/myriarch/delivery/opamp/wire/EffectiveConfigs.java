@@ -3,6 +3,7 @@ package dev.myriarch.delivery.opamp.wire;
 import dev.myriarch.delivery.opamp.wire.AgentMessage.EffectiveConfigReport;
 import dev.myriarch.delivery.temporary.TemporaryConfig;
 import dev.myriarch.fleet.agent.drift.OversizedReport;
+import dev.myriarch.lib.base.Brand;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.proto.AgentConfigFile;
 import dev.myriarch.lib.proto.EffectiveConfig;
@@ -68,6 +69,9 @@ final class EffectiveConfigs {
             return Optional.empty();
         }
         boolean isTemporary = files.values().stream().anyMatch(EffectiveConfigs::isTemporary);
+        Optional<ConfigHash> offeredFile =
+                Optional.ofNullable(files.get(Brand.CONFIG_KEY))
+                        .map(file -> ConfigHash.of(file.getBody().toByteArray()));
         if (size > maxBytes) {
             byte[] notice = OversizedReport.notice(size, maxBytes);
             return Optional.of(
@@ -76,7 +80,8 @@ final class EffectiveConfigs {
                             () -> notice,
                             YAML,
                             Optional.empty(),
-                            isTemporary));
+                            isTemporary,
+                            offeredFile));
         }
         String type = files.values().iterator().next().getContentType();
         String contentType = type.isEmpty() || type.length() > MAX_CONTENT_TYPE ? YAML : type;
@@ -90,7 +95,8 @@ final class EffectiveConfigs {
                             () -> largeReports.read(isLarge, () -> body(redacted(files))),
                             contentType,
                             Optional.empty(),
-                            isTemporary));
+                            isTemporary,
+                            offeredFile));
         }
         SecretRedactor.Redacted redacted = redacted(files);
         byte[] body = body(redacted);
@@ -101,7 +107,7 @@ final class EffectiveConfigs {
         lastReports.put(agent, new LastReport(digest, secrets, hash));
         return Optional.of(
                 new EffectiveConfigReport(
-                        hash, () -> body, contentType, redacted.tree(), isTemporary));
+                        hash, () -> body, contentType, redacted.tree(), isTemporary, offeredFile));
     }
 
     private static boolean isTemporary(AgentConfigFile file) {

@@ -29,13 +29,15 @@ final class HealthTree {
     /**
      * {@code {healthy, status, lastError, startTime, statusTime, components: {name: tree}}}; empty
      * texts, zero times and empty maps are left out, and what lies below {@link #MAX_DEPTH} or
-     * behind {@link #MAX_NODES} as well.
+     * behind {@link #MAX_NODES} as well. A node's components all come before any of theirs, so the
+     * pods of one collector never displace another collector of a Bridge.
      */
     static Value of(ComponentHealth health, SecretRedactor redactor) {
-        return new HealthTree(redactor).node(health, 1);
+        HealthTree tree = new HealthTree(redactor);
+        return tree.withComponents(tree.fields(health), health, 1);
     }
 
-    private Value node(ComponentHealth health, int depth) {
+    private Map<String, Value> fields(ComponentHealth health) {
         nodes++;
         Map<String, Value> entries = new LinkedHashMap<>();
         entries.put("healthy", Value.of(health.getHealthy()));
@@ -43,20 +45,31 @@ final class HealthTree {
         putText(entries, "lastError", ErrorText.of(health.getLastError(), redactor));
         putTime(entries, "startTime", health.getStartTimeUnixNano());
         putTime(entries, "statusTime", health.getStatusTimeUnixNano());
-        if (depth < MAX_DEPTH) {
-            Map<String, Value> components = new LinkedHashMap<>();
-            new TreeMap<>(health.getComponentHealthMapMap())
-                    .forEach((name, child) -> {
-                        characters += name.length();
-                        if (nodes < MAX_NODES
-                                && characters < MAX_CHARACTERS
-                                && name.length() <= AttributeText.MAX_KEY) {
-                            components.put(name, node(child, depth + 1));
-                        }
-                    });
-            if (!components.isEmpty()) {
-                entries.put("components", new Value.Mapping(components));
-            }
+        return entries;
+    }
+
+    private Value withComponents(Map<String, Value> entries, ComponentHealth health, int depth) {
+        if (depth >= MAX_DEPTH || health.getComponentHealthMapCount() == 0) {
+            return new Value.Mapping(entries);
+        }
+        Map<String, Map<String, Value>> kept = new LinkedHashMap<>();
+        new TreeMap<>(health.getComponentHealthMapMap())
+                .forEach((name, child) -> {
+                    characters += name.length();
+                    if (nodes < MAX_NODES
+                            && characters < MAX_CHARACTERS
+                            && name.length() <= AttributeText.MAX_KEY) {
+                        kept.put(name, fields(child));
+                    }
+                });
+        Map<String, Value> components = new LinkedHashMap<>();
+        kept.forEach((name, fields) ->
+                components.put(
+                        name,
+                        withComponents(
+                                fields, health.getComponentHealthMapOrThrow(name), depth + 1)));
+        if (!components.isEmpty()) {
+            entries.put("components", new Value.Mapping(components));
         }
         return new Value.Mapping(entries);
     }

@@ -45,27 +45,19 @@ final class SampleCheck {
                             "opamp-bridge",
                             Brand.BRIDGE_MODE_ATTRIBUTE,
                             "operator"),
-                    Map.of(
-                            "service.name",
-                            "collector",
-                            "service.version",
-                            "0.158.0",
-                            "service.instance.id",
-                            "0197f0a0-0000-7000-8000-000000000001",
-                            "os.family",
-                            "linux",
-                            "host.name",
-                            "collector",
-                            "k8s.namespace.name",
-                            "observability",
-                            "k8s.workload.name",
-                            "collector",
-                            "k8s.workload.type",
-                            "Deployment",
-                            "opentelemetry.io/agent.type",
-                            "standalone",
-                            Brand.BRIDGE_MODE_ATTRIBUTE,
-                            "standalone"));
+                    Map.ofEntries(
+                            Map.entry("service.name", "collector"),
+                            Map.entry("service.version", "0.158.0"),
+                            Map.entry(
+                                    "service.instance.id", "0197f0a0-0000-7000-8000-000000000001"),
+                            Map.entry("os.family", "linux"),
+                            Map.entry("host.name", "collector"),
+                            Map.entry("k8s.cluster.uid", "00000000-0000-4000-8000-000000000000"),
+                            Map.entry("k8s.namespace.name", "observability"),
+                            Map.entry("k8s.workload.name", "collector"),
+                            Map.entry("k8s.workload.type", "Deployment"),
+                            Map.entry("opentelemetry.io/agent.type", "standalone"),
+                            Map.entry(Brand.BRIDGE_MODE_ATTRIBUTE, "standalone")));
 
     private final Snapshot snapshot;
 

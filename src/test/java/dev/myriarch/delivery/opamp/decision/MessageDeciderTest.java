@@ -350,7 +350,12 @@ class MessageDeciderTest {
     void anEffectiveConfigurationIsWrittenOnceAndNeverForABridge() {
         EffectiveConfigReport report =
                 new EffectiveConfigReport(
-                        NEW, () -> new byte[] {'a'}, "text/yaml", Optional.empty(), false);
+                        NEW,
+                        () -> new byte[] {'a'},
+                        "text/yaml",
+                        Optional.empty(),
+                        false,
+                        Optional.empty());
         AgentMessage message =
                 message(
                         8,
