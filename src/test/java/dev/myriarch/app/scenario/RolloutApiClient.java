@@ -102,7 +102,7 @@ record RolloutApiClient(ApiClient api) {
         return ApiClient.text(rollout, "id");
     }
 
-    private static List<Value> items(Value list) {
+    static List<Value> items(Value list) {
         return ApiClient.at(list, "items").orElseThrow() instanceof Value.Sequence(var items)
                 ? items
                 : List.of();
