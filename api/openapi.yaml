@@ -2423,7 +2423,7 @@ paths:
       tags: [gitops]
       summary: Accept the failures and findings of a commit as intended or harmless
       description: |
-        Ends no manual pause. Findings about volume and pipelines are also accepted in later stages that the caller may operate.
+        Ends no manual pause. Findings about volume, pipelines and log contents are also accepted in later stages that the caller may operate.
         An error in one fleet does not stop the others. Errors: precondition_failed when the plan changes no fleet,
         conflict when the plan is no longer that of planId.
       parameters:

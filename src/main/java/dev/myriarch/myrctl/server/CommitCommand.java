@@ -65,7 +65,7 @@ public final class CommitCommand {
     @Command(
             name = "accept",
             description =
-                    "Shows the failures of a commit, then accepts them as intended or harmless. Findings about volume and pipelines are also accepted in later stages.")
+                    "Shows the failures of a commit, then accepts them as intended or harmless. Findings about volume, pipelines and log contents are also accepted in later stages.")
     int accept(
             @Mixin CommitActionOptions commit,
             @Mixin ReasonOption reason,

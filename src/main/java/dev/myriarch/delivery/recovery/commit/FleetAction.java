@@ -82,7 +82,8 @@ public sealed interface FleetAction {
 
     /**
      * @param marks the open failures, of which some repeat a finding in {@code pauses}
-     * @param laterFleets those in which findings about volume and pipelines are accepted in advance
+     * @param laterFleets those in which findings about volume, pipelines and log contents are
+     *     accepted in advance
      */
     record Accept(
             String fleet,
@@ -123,7 +124,7 @@ public sealed interface FleetAction {
             return "fleet %s accepts %s".formatted(fleet, Plural.of(failures().size(), "failure"))
                     + (laterFleets.isEmpty()
                             ? ""
-                            : "; those about volume and pipelines are also accepted in "
+                            : "; those about volume, pipelines and log contents are also accepted in "
                                     + String.join(", ", laterFleets))
                     + staysPaused.stream()
                             .map(each ->
