@@ -99,6 +99,8 @@ record ContentRule(RoundInput round, ControlGroup control) {
     private Optional<Symptom> symptom(
             Observation seen, ContentDamage damage, ContentSample before, ContentSample after) {
         Mix mix = mix(seen, damage, before, after);
+        // Lines that waited in a file are read late, and their timestamps are right all the same.
+        ContentSample later = damage == ContentDamage.TIME_OFF ? after.steady() : after;
         List<Boolean> sides =
                 damage.move == ContentDamage.Move.REPLACEMENT
                         ? List.of(true, false)
@@ -108,7 +110,7 @@ record ContentRule(RoundInput round, ControlGroup control) {
                         .flatMap(check ->
                                 sides.stream()
                                         .map(has ->
-                                                ContentShift.of(damage, check, has, before, after)))
+                                                ContentShift.of(damage, check, has, before, later)))
                         .flatMap(Optional::stream)
                         .filter(each -> each.hasMoved(Mix.SAME))
                         .max(
@@ -116,11 +118,26 @@ record ContentRule(RoundInput round, ControlGroup control) {
                                                 (ContentShift each) -> each.evidence(mix))
                                         .thenComparingDouble(ContentShift::size));
         return worst.map(shift -> {
-            Symptom symptom = describe(seen, shift, grade(shift.evidence(mix), after), after);
+            Grade grade =
+                    maySendersHaveChanged(seen, after)
+                            ? Grade.UNCLEAR
+                            : grade(shift.evidence(mix), after);
+            Symptom symptom = describe(seen, shift, grade, after);
             return symptom.grade() == Grade.UNCLEAR
                     ? symptom
                     : withControl(seen, symptom, shift, before.period(), after.period());
         });
+    }
+
+    /**
+     * Senders change their records by their own rollouts and releases, and after completion no
+     * unchanged agent can show that. So a listener answers only for what shows in as many reports
+     * and records as a baseline has.
+     */
+    private boolean maySendersHaveChanged(Observation seen, ContentSample after) {
+        return round.isWatch()
+                && listens(seen)
+                && !after.last(round.millis(Comparison.WINDOW), BASELINE_RECORDS).equals(after);
     }
 
     private Grade grade(double evidence, ContentSample after) {
@@ -144,7 +161,7 @@ record ContentRule(RoundInput round, ControlGroup control) {
         double known = 1 - before.discardedBy(editors);
         double volume = before.rate() > 0 && after.rate() > 0 ? after.rate() / before.rate() : 1;
         // The restart closes a listener's connections, and a load balancer deals them out anew.
-        boolean listens = scope.endpoints().stream().anyMatch(each -> isListener(seen, each));
+        boolean listens = listens(seen);
         double turnover = listens ? SenderTurnover.of(before, after, SUSPECTED) : 0;
         if (turnover > 0
                 || (listens && !Comparison.isAlike(volume, kept / known))
@@ -157,10 +174,10 @@ record ContentRule(RoundInput round, ControlGroup control) {
                 Math.min(known * known, 1 / volume));
     }
 
-    private static boolean isListener(Observation seen, ChangeScope.Endpoint endpoint) {
-        return endpoint.isShared()
-                && endpoint.name().signal() == FlowSignal.LOGS
-                && seen.before().hasTraffic(endpoint.keys());
+    private static boolean listens(Observation seen) {
+        return seen.scope().endpoints().stream()
+                .filter(each -> each.isShared() && each.name().signal() == FlowSignal.LOGS)
+                .anyMatch(each -> seen.before().hasTraffic(each.keys()));
     }
 
     private static boolean isChangedSource(ChangeScope.Endpoint endpoint) {

@@ -8,6 +8,7 @@ import static dev.myriarch.lib.base.names.ContentCheck.NO_HOST;
 import static dev.myriarch.lib.base.names.ContentCheck.NO_SEVERITY;
 import static dev.myriarch.lib.base.names.ContentCheck.SERVICE_BIT_1;
 import static dev.myriarch.lib.base.names.ContentCheck.TEXT_BODY;
+import static dev.myriarch.lib.base.names.ContentCheck.TIME_OFF;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.Configs;
@@ -220,6 +221,35 @@ final class ContentRuleTest {
 
         assertThat(damage(analysis)).isEmpty();
         assertThat(analysis.notChecked()).contains(NOT_CHECKED);
+    }
+
+    @Test
+    void passesOldLinesThatAreReadAfterTheRestart() {
+        List<Kind> withBacklog = List.of(PLAIN, Kind.of(5_000, TIME_OFF));
+        canary(SampledLogs.of(1, report -> report == 0 ? withBacklog : List.of(PLAIN)));
+
+        assertThat(IntStream.rangeClosed(1, 8).mapToObj(reports -> fleet.round(reports, 0)))
+                .allSatisfy(each -> assertThat(damage(each)).isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 20, false", "true, 5, true", "false, 20, true"})
+    void aShareThatMovesLateIsARegressionUnlessSendersCanHaveMovedIt(
+            boolean listens, int movesAt, boolean isRegression) {
+        String settings = listens ? "{protocols: {grpc: {endpoint: ':4317'}}}" : "{}";
+        String before =
+                BEFORE.replace("journald: {}", "otlp: " + settings).replace("journald", "otlp");
+        List<Kind> damaged = all(USUAL, each -> each.with(NO_SEVERITY, true));
+        fleet.add(
+                0,
+                TargetStatus.SUCCEEDED,
+                new Configs(before, before.replace("[old]", "[new]")),
+                SampledLogs.of(1, report -> report < movesAt ? USUAL : damaged));
+        fleet.mode = RoundInput.Mode.WATCH;
+
+        IntStream.range(4, 30).forEach(reports -> fleet.round(reports, 0));
+
+        assertThat(fleet.round(30, 0).regressions()).hasSize(isRegression ? 1 : 0);
     }
 
     @Test

@@ -57,6 +57,7 @@ final class WrittenFleet implements AnalysisSource {
 
     DataFlowRules rules = DataFlowRules.DEFAULT;
     Expectations expectations = Expectations.NONE;
+    RoundInput.Mode mode = RoundInput.Mode.ONE_FIRST;
 
     private final Map<AgentId, Host> hosts = new LinkedHashMap<>();
     private final Analyzer analyzer = new Analyzer(this, false);
@@ -124,8 +125,7 @@ final class WrittenFleet implements AnalysisSource {
     Analysis round(int reports, int wave) {
         this.reports = reports;
         Instant now = start(reports).plusSeconds(2);
-        RoundInput.Settings settings =
-                new RoundInput.Settings(rules, INTERVAL, INTERVAL, RoundInput.Mode.ONE_FIRST);
+        RoundInput.Settings settings = new RoundInput.Settings(rules, INTERVAL, INTERVAL, mode);
         Analysis previous =
                 new Analysis(
                         new Analysis.Schedule(now, analysis.schedule().observedSince()),

@@ -78,9 +78,14 @@ public record ContentSample(List<FlowSample> reports) {
         return new Series(points);
     }
 
-    /** Exported records a second. The first report after a start has what waited meanwhile. */
+    /** Without the first report, if there are others: it has what waited during the restart. */
+    public ContentSample steady() {
+        return new ContentSample(reports.subList(reports.size() > 1 ? 1 : 0, reports.size()));
+    }
+
+    /** Exported records a second. */
     public double rate() {
-        var steady = new ContentSample(reports.subList(reports.size() > 1 ? 1 : 0, reports.size()));
+        ContentSample steady = steady();
         return steady.exported() / steady.total(_ -> 1);
     }
 
