@@ -54,9 +54,10 @@ record HelmValues(YamlNode.MappingNode node, Value values, boolean isMerged, boo
     }
 
     /**
+     * @param advice how to import what only Helm can tell
      * @throws YamlException when only Helm can tell what the collector runs
      */
-    static Optional<HelmValues> find(YamlNode.MappingNode document, String file) {
+    static Optional<HelmValues> find(YamlNode.MappingNode document, String advice) {
         Optional<YamlNode.MappingNode> nested = SourceReader.child(document, CHART);
         YamlNode.MappingNode values = nested.orElse(document);
         Optional<YamlNode.MappingNode> alternate = at(values, "alternateConfig");
@@ -68,13 +69,13 @@ record HelmValues(YamlNode.MappingNode node, Value values, boolean isMerged, boo
             if (preset.value().toValue().at("enabled").equals(Value.of(true))) {
                 throw new YamlException(
                         "the Helm preset %s adds components that are not in this file; %s"
-                                .formatted(preset.name(), advice(file)),
+                                .formatted(preset.name(), advice),
                         preset.key().position());
             }
         }
         if (found.isPresent() && found.get().toValue().toString().contains("{{")) {
             throw new YamlException(
-                    "these Helm values contain templates; " + advice(file), found.get().position());
+                    "these Helm values contain templates; " + advice, found.get().position());
         }
         return found.map(node ->
                 new HelmValues(node, values.toValue(), alternate.isEmpty(), nested.isPresent()));
@@ -84,9 +85,9 @@ record HelmValues(YamlNode.MappingNode node, Value values, boolean isMerged, boo
         return SourceReader.child(values, key).filter(SourceReader::isConfiguration);
     }
 
-    Unwrapped unwrap(String text, String file) {
+    Unwrapped unwrap(String text, String advice) {
         List<String> differences = new ArrayList<>();
-        chartChanges().forEach(each -> differences.add(each + "; " + advice(file)));
+        chartChanges().forEach(each -> differences.add(each + "; " + advice));
         differences.addAll(Yaml11Booleans.differences(node));
         return new Unwrapped(configuration(text), List.of(pod()), List.of(), differences);
     }

@@ -80,6 +80,23 @@ public record Source(
         return with(origin, name, Stream.concat(differences.stream(), more.stream()).toList());
     }
 
+    public Source withNotes(List<String> more) {
+        List<String> all = Stream.concat(notes.stream(), more.stream()).toList();
+        return new Source(origin, name, about, configuration, original, secrets, all, differences);
+    }
+
+    /** Names the source after the object that declares it, in messages too. */
+    public Source declaredBy(String object) {
+        Origin other =
+                new Origin(
+                        origin.file,
+                        origin.relativeFile,
+                        object,
+                        origin.isWorkload,
+                        origin.collectorVersions);
+        return with(other, object, differences);
+    }
+
     private Source with(Origin from, String called, List<String> all) {
         return new Source(from, called, about, configuration, original, secrets, notes, all);
     }

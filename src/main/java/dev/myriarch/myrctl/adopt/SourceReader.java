@@ -71,6 +71,37 @@ public final class SourceReader {
     }
 
     /**
+     * Reads the Helm values of a Kubernetes object without their chart.
+     *
+     * @param text of the file, for the comments
+     * @param advice how to import what only Helm can tell
+     * @throws YamlException when only Helm can tell what the collector runs
+     */
+    public static List<Source> readValues(
+            String file, String text, YamlNode.MappingNode values, String advice, KeptValues kept) {
+        Workloads none = Workloads.join(List.of());
+        SourceReader reader = new SourceReader(file, text, none, none, kept);
+        reader.readValues(values, advice);
+        return reader.found;
+    }
+
+    /** Whether they look like values of a collector's chart. */
+    public static boolean isForCollector(YamlNode.MappingNode values) {
+        return HelmValues.isRecognized(values);
+    }
+
+    /**
+     * The documents of a file, and the items of its Kubernetes lists.
+     *
+     * @throws YamlException when it is no YAML
+     */
+    public static List<YamlNode.MappingNode> objects(byte[] content) {
+        return YamlReader.read(content, YamlLimits.defaults()).stream()
+                .flatMap(SourceReader::items)
+                .toList();
+    }
+
+    /**
      * @throws YamlException when it is no YAML
      */
     public static Workloads workloads(byte[] content) {
@@ -154,9 +185,13 @@ public final class SourceReader {
             }
             add("", false, Unwrapped.of(group(document, text), List.of()));
         } else {
-            HelmValues.find(document, file)
-                    .ifPresent(values -> add("", true, values.unwrap(text, file)));
+            readValues(document, HelmValues.advice(file));
         }
+    }
+
+    private void readValues(YamlNode.MappingNode document, String advice) {
+        HelmValues.find(document, advice)
+                .ifPresent(values -> add("", true, values.unwrap(text, advice)));
     }
 
     static boolean isConfiguration(YamlNode.MappingNode map) {

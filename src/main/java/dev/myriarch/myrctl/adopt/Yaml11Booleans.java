@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Finds the words that YAML 1.1, and so kubectl and Helm, read as booleans. Pure. */
-final class Yaml11Booleans {
+public final class Yaml11Booleans {
     private static final Set<String> WORDS =
             Set.of(
                     "y", "Y", "yes", "Yes", "YES", "n", "N", "no", "No", "NO", "on", "On", "ON",
@@ -16,7 +16,7 @@ final class Yaml11Booleans {
     private Yaml11Booleans() {}
 
     /** One for each such word without quotes. */
-    static List<String> differences(YamlNode node) {
+    public static List<String> differences(YamlNode node) {
         List<String> found = new ArrayList<>();
         AmbiguousScalars.forEachScalar(
                 node,

@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.helm;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.Position;
 import dev.myriarch.lib.yaml.YamlException;
+import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.adopt.KeptValues;
 import dev.myriarch.myrctl.adopt.Source;
@@ -39,6 +40,27 @@ public record HelmChart(
                         : List.of(
                                 "the configuration depends on the name or namespace of the Helm release; pass --release-name and --namespace");
         return sources.stream().map(each -> each.withDifferences(differences)).toList();
+    }
+
+    /** The same chart, with these names where the user gave none. */
+    HelmChart orNamed(DeclaredRelease.Names names) {
+        return new HelmChart(
+                helm, chart, version, release.or(names::release), namespace.or(names::namespace));
+    }
+
+    /** The chart's Chart.yaml. */
+    Field metadata(String file) {
+        List<String> arguments = new ArrayList<>(List.of("show", "chart"));
+        version.ifPresent(each -> arguments.add("--version=" + each));
+        arguments.addAll(List.of("--", chart));
+        return YamlReader.read(helm.run(arguments, "", file), YamlLimits.defaults()).stream()
+                .map(Field::new)
+                .filter(each -> each.at("name").isSet())
+                .findFirst()
+                .orElseThrow(() ->
+                        new YamlException(
+                                "\"helm show chart\" prints no name for --chart; check that it is Helm 3 or later",
+                                new Position(1, 1)));
     }
 
     private static List<Value.Mapping> originals(List<Source> sources) {

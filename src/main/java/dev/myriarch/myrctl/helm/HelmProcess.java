@@ -60,6 +60,8 @@ public record HelmProcess(CliContext cli, Path executable, Duration timeout) {
      * @throws CommandException when helm fails or exceeds a limit
      */
     public byte[] run(List<String> arguments, String input, String file) {
+        String subject =
+                "%s: \"helm %s\"".formatted(file, arguments.stream().findFirst().orElse(""));
         List<String> command = new ArrayList<>(List.of(executable.toString()));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).directory(cli.folder().toFile());
@@ -68,7 +70,7 @@ public record HelmProcess(CliContext cli, Path executable, Duration timeout) {
         try {
             Process process = builder.start();
             try {
-                return output(process, input, file);
+                return output(process, input, subject);
             } finally {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.toHandle().destroyForcibly();
@@ -77,19 +79,19 @@ public record HelmProcess(CliContext cli, Path executable, Duration timeout) {
             throw CommandException.trouble(
                     "%s cannot be run: %s".formatted(executable, FileErrors.of(e)));
         } catch (ExecutionException _) {
-            throw failure(file, "closed its output unexpectedly; run it yourself");
+            throw failure(subject, "closed its output unexpectedly; run it yourself");
         } catch (TimeoutException _) {
             throw failure(
-                    file,
+                    subject,
                     "did not finish within %s; download the chart with \"helm pull\" and pass its path"
                             .formatted(GoDuration.format(timeout)));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw failure(file, "was interrupted");
+            throw failure(subject, "was interrupted");
         }
     }
 
-    private byte[] output(Process process, String input, String file)
+    private byte[] output(Process process, String input, String subject)
             throws ExecutionException, InterruptedException, TimeoutException {
         long deadline = System.nanoTime() + timeout.toNanos();
         Future<byte[]> output =
@@ -99,16 +101,17 @@ public record HelmProcess(CliContext cli, Path executable, Duration timeout) {
         byte[] content = await(output, deadline);
         if (content.length > MAX_OUTPUT_BYTES) {
             throw failure(
-                    file,
+                    subject,
                     "printed more than %d MiB; run it yourself with --show-only, and import that"
                             .formatted(MAX_OUTPUT_BYTES >> 20));
         }
         int exitCode = await(process.onExit(), deadline).exitValue();
         if (exitCode != 0) {
-            throw failure(file, "exited with %d:\n%s".formatted(exitCode, await(errors, deadline)));
+            throw failure(
+                    subject, "exited with %d:\n%s".formatted(exitCode, await(errors, deadline)));
         }
         if (!await(written, deadline)) {
-            throw failure(file, "did not read the values; check that it is Helm 3 or later");
+            throw failure(subject, "did not read the values; check that it is Helm 3 or later");
         }
         return content;
     }
@@ -146,7 +149,7 @@ public record HelmProcess(CliContext cli, Path executable, Duration timeout) {
                 .collect(Collectors.joining("\n"));
     }
 
-    private static CommandException failure(String file, String what) {
-        return CommandException.trouble("%s: \"helm template\" %s".formatted(file, what));
+    private static CommandException failure(String subject, String what) {
+        return CommandException.trouble(subject + " " + what);
     }
 }

@@ -43,7 +43,8 @@ import picocli.CommandLine.Parameters;
                     + " agents. In a directory, with one file for each host, configurations of"
                     + " the same shape become one fleet with an inventory. A list of files gives"
                     + " one fleet each. Unwraps ConfigMaps, OpenTelemetryCollector resources and"
-                    + " Helm values, applies the Operator's defaults, and replaces secrets by"
+                    + " Helm values, also in a Flux HelmRelease or an Argo CD Application,"
+                    + " applies the Operator's defaults, and replaces secrets by"
                     + " environment variables.",
             "Then validates the result, renders it for each file and compares it with the"
                     + " original. Lists the variables and feature gates that it needs. The fleets also enable selfTelemetry. Never overwrites.",

@@ -13,6 +13,7 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FileErrors;
 import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.myrctl.helm.HelmChart;
+import dev.myriarch.myrctl.helm.ReleaseFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,12 @@ final class ImportSources {
 
     /** By directory: a ConfigMap and its workload are often in separate files. */
     private final Map<Path, List<Workloads>> workloads = new HashMap<>();
+
+    /** Of Flux and Argo CD resources, and named after them. */
+    private final List<Source> released = new ArrayList<>();
+
+    /** The files whose only configurations may be in such resources. */
+    private final List<Input> withReleases = new ArrayList<>();
 
     private final List<String> problems = new ArrayList<>();
     private int entries;
@@ -91,6 +98,7 @@ final class ImportSources {
         sources.checkFileCount();
         sources.inputs.forEach(sources::readWorkloads);
         sources.inputs.forEach(each -> sources.parse(each, chart));
+        sources.withReleases.forEach(each -> sources.readReleases(each, chart));
         List<Source> named = sources.named(areHosts);
         if (!sources.problems.isEmpty()) {
             throw CommandException.trouble(String.join("\n", sources.problems));
@@ -206,8 +214,19 @@ final class ImportSources {
             }
             SourceReader.Result result =
                     SourceReader.read(shown, content, Workloads.join(workloads(input)), kept);
+            ReleaseFile releases = ReleaseFile.of(shown, content);
             if (!result.sources().isEmpty()) {
                 add(input, result.sources());
+                releases.collectors()
+                        .forEach(each ->
+                                skip(
+                                        input.file(),
+                                        each
+                                                + ", because the file has other configurations; import it from a file of its own"));
+            } else if (input.isRequired()
+                    ? !releases.isEmpty()
+                    : !releases.collectors().isEmpty()) {
+                withReleases.add(input);
             } else if (input.isRequired()) {
                 problems.add(shown + ":1:1: " + result.reason());
             } else {
@@ -222,14 +241,40 @@ final class ImportSources {
         }
     }
 
-    private void add(Input input, List<Source> sources) {
+    /** A directory with other configurations gives the same fleets with or without its releases. */
+    private void readReleases(Input input, Optional<HelmChart> chart) {
+        if (!input.isRequired()
+                && withReleases.stream()
+                        .anyMatch(each -> each.isRequired() && each.file().equals(input.file()))) {
+            return;
+        }
+        ReleaseFile releases = ReleaseFile.of(cli.shown(input.file()), input.content().content());
+        if (!input.isRequired() && !read.isEmpty()) {
+            releases.collectors()
+                    .forEach(each ->
+                            skip(
+                                    input.file(),
+                                    each
+                                            + ", because the import has other configurations; name this file to import it"));
+            return;
+        }
+        ReleaseFile.Result result = releases.read(chart, kept);
+        released.addAll(counted(input, result.sources()));
+        result.skipped().forEach(each -> skip(input.file(), each));
+        problems.addAll(result.problems());
+    }
+
+    private List<Source> counted(Input input, List<Source> sources) {
         values += sources.stream().mapToInt(Source::valueCount).sum();
-        if (read.size() == MAX_FILES || values > MAX_VALUES) {
+        if (read.size() + released.size() >= MAX_FILES || values > MAX_VALUES) {
             throw tooMuch();
         }
         String relative = relativeFile(input);
-        List<Source> cited = sources.stream().map(each -> each.withRelativeFile(relative)).toList();
-        if (read.put(input.key(), cited) != null) {
+        return sources.stream().map(each -> each.withRelativeFile(relative)).toList();
+    }
+
+    private void add(Input input, List<Source> sources) {
+        if (read.put(input.key(), counted(input, sources)) != null) {
             problems.add(
                     cli.shown(input.file()) + ": another file of this import has the same name");
         }
@@ -275,6 +320,9 @@ final class ImportSources {
                                         source.isWorkload() ? SourceNames.label(wanted) : wanted,
                                         taken)));
             }
+        }
+        for (Source source : released) {
+            named.add(source.named(SourceNames.unique(SourceNames.label(source.name()), taken)));
         }
         return named;
     }
