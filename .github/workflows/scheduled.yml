@@ -47,7 +47,7 @@ jobs:
         with:
           go-version-file: src/test/go/go.mod # the runner's own Go is too old for the collector
           cache: false
-      - name: Install micromamba, which installs Gitea, Kubernetes and PowerShell
+      - name: Install micromamba, which installs Gitea, Kubernetes, PowerShell and backends
         run: |
           "$CONDA/bin/conda" create -q -y -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
           sudo install "$RUNNER_TEMP/micromamba/bin/micromamba" /usr/local/bin

@@ -13,7 +13,7 @@ import dev.myriarch.fleet.blueprint.entry.ChartMode;
 import dev.myriarch.fleet.blueprint.entry.ChartNeeds;
 import dev.myriarch.fleet.blueprint.entry.Condition;
 import dev.myriarch.fleet.blueprint.entry.CountTemplate;
-import dev.myriarch.fleet.blueprint.entry.EncodingTemplate;
+import dev.myriarch.fleet.blueprint.entry.FileReceiverTemplate;
 import dev.myriarch.fleet.blueprint.entry.MaskTemplate;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.blueprint.entry.SharedConfig;
@@ -367,7 +367,8 @@ public final class AdditionPlanner {
      */
     private String expand(String template) {
         String named =
-                masking.expand(request.name().expand(EncodingTemplate.expand(template, values)));
+                masking.expand(
+                        request.name().expand(FileReceiverTemplate.expand(template, values)));
         String config = step.map(each -> each.expand(named)).orElse(named);
         if (request.entry().name().equals(CountTemplate.ENTRY)) {
             config = CountTemplate.expand(config, values, hasQueueBatch());

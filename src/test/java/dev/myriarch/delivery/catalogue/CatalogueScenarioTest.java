@@ -52,7 +52,10 @@ final class CatalogueScenarioTest {
 
     /** The usual test collector lacks their components. */
     private static final Set<String> NEED_LARGE_COLLECTOR =
-            Set.of("prometheus", "prometheus-remote-write", "journald", "datadog", "splunk", "s3");
+            Set.of("prometheus", "prometheus-remote-write", "journald", "datadog", "splunk");
+
+    /** {@code scripts/checks/backends} runs these against real backends. */
+    private static final Set<String> WITH_A_REAL_BACKEND = Set.of("victorialogs", "s3");
 
     /** {@code scripts/checks/kubernetes} runs these on a real kubelet and checks their data. */
     private static final Set<String> IN_A_CLUSTER =
@@ -85,7 +88,7 @@ final class CatalogueScenarioTest {
 
     static Stream<String> endToEnd() {
         return entries(CatalogueEntry.Tested.END_TO_END)
-                .filter(name -> !IN_A_CLUSTER.contains(name))
+                .filter(name -> !IN_A_CLUSTER.contains(name) && !WITH_A_REAL_BACKEND.contains(name))
                 // MaskingPropertyScenarioTest runs it, and StepScenarioTest the steps.
                 .filter(name -> !name.equals("mask"))
                 .filter(name ->
@@ -370,9 +373,14 @@ final class CatalogueScenarioTest {
                 "log-files",
                 "include=" + host.folder().resolve("app.*"),
                 "exclude=**/debug.log",
+                "service=007",
                 "startAt=beginning");
         ProcessUnderTest first = host.start();
-        await(first, "Body: Str(first line)", "host.name: Str(" + hostName() + ")");
+        await(
+                first,
+                "Body: Str(first line)",
+                "host.name: Str(" + hostName() + ")",
+                "service.name: Str(007)");
         first.terminate(LIMIT);
         assertThat(first.errors()).noneMatch(line -> line.contains("app.log.1.gz"));
 

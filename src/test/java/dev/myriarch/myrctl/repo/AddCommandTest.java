@@ -385,6 +385,15 @@ final class AddCommandTest {
                 .isEqualTo("\uFEFF" + expected.replace("\n", "\r\n"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a\"b", "shop\nx: y", "[[ 1 ]]", "${env:KEY}", "EXPR(env(KEY))"})
+    void rejectsAServiceOfLogFilesThatIsMoreThanAName(String service) {
+        CommandRun run = add("log-files", "--param=include=/a.log", "--param=service=" + service);
+
+        assertThat(run.exitCode()).isNotZero();
+        assertThat(run.err()).contains("service");
+    }
+
     @Test
     void typedValuesReachTheConfigurationUnchanged() throws IOException {
         Random random = Seeds.random();

@@ -153,6 +153,43 @@ options:
           headers:
             Authorization: ${env:<NAME>_AUTHORIZATION}
 ---
+name: victorialogs
+title: VictoriaLogs
+summary: Sends logs to the OTLP endpoint of VictoriaLogs.
+keywords: [victoriametrics, victoria, logsql]
+signals: [logs]
+tested: end-to-end
+documentation: https://docs.victoriametrics.com/victorialogs/data-ingestion/opentelemetry/
+needs:
+  - After a parser, the step extract-message. A record whose body is a map has no _msg, which a search for words reads.
+  - With authentication, the whole Authorization header, such as "Basic ...", in the variable <NAME>_AUTHORIZATION.
+loses:
+  - Records whose time is before the retention period, by default 7 days. VictoriaLogs accepts and discards them, and only its own metric vl_rows_dropped_total shows it.
+parameters:
+  - {name: endpoint, type: string, description: "URL of VictoriaLogs, ending in /insert/opentelemetry.", example: "http://victorialogs.example.com:9428/insert/opentelemetry", pattern: 'https?://\S+/insert/opentelemetry|\$\{\S+'}
+  - {name: accountId, type: int, description: AccountID of the tenant., default: 0, min: 0, max: 4294967295}
+  - {name: projectId, type: int, description: ProjectID of the tenant., default: 0, min: 0, max: 4294967295}
+  - {name: login, type: bool, description: Send an Authorization header., default: false}
+maxRequestBytes: 4000000
+chart:
+  secrets: [{variable: <NAME>_AUTHORIZATION, with: login}]
+config: |
+  exporters:
+    # The exporter appends /v1/logs.
+    otlp_http/<name>:
+      endpoint: "[[ .params.endpoint ]]"
+      headers:
+        AccountID: "[[ str .params.accountId ]]"
+        ProjectID: "[[ str .params.projectId ]]"
+options:
+  - name: login
+    when: .params.login
+    config: |
+      exporters:
+        otlp_http/<name>:
+          headers:
+            Authorization: ${env:<NAME>_AUTHORIZATION}
+---
 name: kafka
 title: Kafka
 summary: Writes OTLP protobuf messages to one Kafka topic per signal.
@@ -372,9 +409,10 @@ metricProcessors: |
 ---
 name: s3
 title: Amazon S3
-summary: Archives compressed OTLP JSON in a bucket of S3 or of a compatible store.
+summary: Archives compressed OTLP JSON in a bucket of S3 or of a compatible store. Tested with SeaweedFS.
+keywords: [seaweedfs, archive, object storage]
 signals: [traces, metrics, logs]
-tested: validated
+tested: end-to-end
 documentation: https://github.com/open-telemetry/opentelemetry-collector-contrib/tree/main/exporter/awss3exporter
 needs:
   - "The permission s3:PutObject on the bucket, from a role of the host or pod, or from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in the collector's environment."

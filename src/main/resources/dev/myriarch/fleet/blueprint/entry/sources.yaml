@@ -159,6 +159,7 @@ parameters:
   - {name: archives, type: list, description: "Compressed files, which are skipped too. Windows needs the backslash.", default: ['**/*.{gz,bz2,xz,zst,lz4,zip}', '**\*.{gz,zip}']}
   - {name: startAt, type: string, description: Where to start in files that exist at the first start., default: end, enum: [end, beginning]}
   - {name: encoding, type: string, syntax: literal, description: "Of all these files. Many Windows programs write utf-16le; read as utf-8, such a file passes every mask.", default: utf-8, enum: [utf-8, utf-16le, utf-16be]}
+  - {name: service, type: string, syntax: literal, description: "The service.name of these lines, by which backends group them; empty for none.", default: "", pattern: '[\w./-]{0,255}'}
   - {name: stateDirectory, type: string, description: Directory for the read positions; empty for the shared state directory., default: ""}
 state: (eq .params.stateDirectory "")
 hostName: collector
@@ -169,6 +170,7 @@ config: |
       exclude: "[[ concat .params.exclude .params.archives ]]"
       start_at: "[[ .params.startAt ]]"
       # <encoding>
+      # <service>
       include_file_path: true
       # Keeps the read position across restarts.
       storage: file_storage/state

@@ -56,6 +56,7 @@ final class Entries {
                     "otlp-grpc endpoint=127.0.0.1:4317",
                     "otlp-http endpoint=http://127.0.0.1",
                     "loki endpoint=http://127.0.0.1/otlp",
+                    "victorialogs endpoint=http://127.0.0.1/insert/opentelemetry",
                     "grafana-cloud endpoint=https://127.0.0.1/otlp",
                     "honeycomb endpoint=https://127.0.0.1",
                     "new-relic endpoint=https://127.0.0.1",
