@@ -67,12 +67,16 @@ final class DestinationPlanner {
     List<String> connect(Value config, String metricProcessors, Map<String, Condition> pipelines) {
         String section = counts() ? "connectors" : "exporters";
         String end = config.at(section).entriesOrEmpty().keySet().iterator().next();
+        boolean isPlain =
+                config.at("processors").entriesOrEmpty().isEmpty()
+                        && !dropsWhenFull()
+                        && match.takesAll();
         Map<String, Condition> signals = new LinkedHashMap<>();
         pipelines.forEach((pipeline, when) -> {
-            checkPosition(pipeline);
+            checkPosition(pipeline, isPlain);
             noteLaterDrops(pipeline);
             String signal = BlueprintOutline.type(pipeline);
-            if (!needsConnector(pipeline, metricProcessors)) {
+            if (!needsConnector(pipeline, isPlain, metricProcessors)) {
                 join(when, pipeline, "exporters", end);
                 return;
             }
@@ -115,15 +119,11 @@ final class DestinationPlanner {
         return ParameterValues.text(values, SharedConfig.WHEN_FULL.name()).equals("drop");
     }
 
-    private boolean isPlainExporter() {
-        return !counts() && !dropsWhenFull() && match.takesAll();
-    }
-
     /**
      * Warns of or rejects a destination on a pipeline that feeds further pipelines. Masks are added
      * to the last pipeline, so the destination would get unmasked data.
      */
-    private void checkPosition(String pipeline) {
+    private void checkPosition(String pipeline, boolean isPlain) {
         List<String> later =
                 outline.downstream(pipeline).stream()
                         .filter(id -> !id.endsWith(ExportNames.SUFFIX))
@@ -134,7 +134,7 @@ final class DestinationPlanner {
         String problem =
                 "the data of %s has not passed the processors of %s, so a mask there does not apply to this destination; to avoid this, use --pipeline %s"
                         .formatted(pipeline, String.join(", ", later), later.getLast());
-        if (!isPlainExporter()) {
+        if (!isPlain) {
             throw invalid(problem);
         }
         notes.add(problem);
@@ -154,8 +154,8 @@ final class DestinationPlanner {
      * Whether the destination gets its own pipeline behind a connector. That is impossible if a
      * child blueprint replaces the exporters: a collector rejects a connector with only one end.
      */
-    private boolean needsConnector(String pipeline, String metricProcessors) {
-        if (!isPlainExporter()) {
+    private boolean needsConnector(String pipeline, boolean isPlain, String metricProcessors) {
+        if (!isPlain) {
             requireInherited(pipeline, "exporters");
             return true;
         }

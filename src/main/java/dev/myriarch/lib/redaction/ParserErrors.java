@@ -3,6 +3,7 @@ package dev.myriarch.lib.redaction;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Removes pipeline data from a collector's errors about a record. Parsers and OTTL functions print
@@ -23,6 +24,16 @@ public final class ParserErrors {
      * Such as {@code document_parsing_exception}, which Elasticsearch derives from a class name.
      */
     private static final Pattern ERROR_TYPE = Pattern.compile("[a-z_]{0,100}");
+
+    /**
+     * The start of a line that the OpenSearch exporter writes for each rejected document. The
+     * reason after it quotes keys and values, whatever the type of the error.
+     */
+    private static final Pattern BULK_ITEM_ERROR =
+            Pattern.compile(
+                    "(?m)(?:^|(?<=Permanent error: ))\\{\"type\":\"([a-z_]{1,100}_exception)\",\"reason\":");
+
+    private static final int MAX_ERROR_TYPES = 4;
 
     /** The messages of operators, OTTL and bulk indexing. Their error is always about a record. */
     private static final Pattern RECORD_MESSAGE =
@@ -64,7 +75,9 @@ public final class ParserErrors {
     /** Whether the entry is about a record. Its other attributes can then be the record's. */
     public static boolean isAboutRecord(Entry entry) {
         return !entry.message.startsWith(START_FAILURE)
-                && (isRecordMessage(entry.message) || PARSE_FAILURE.matcher(entry.error).find());
+                && (isRecordMessage(entry.message)
+                        || PARSE_FAILURE.matcher(entry.error).find()
+                        || BULK_ITEM_ERROR.matcher(entry.error).find());
     }
 
     /** Any other entry is returned as it is. */
@@ -75,9 +88,25 @@ public final class ParserErrors {
         if (isErrorType || !isAboutRecord(entry)) {
             return entry;
         }
-        return isRecordMessage(entry.message)
-                ? new Entry(ErrorWords.keep(entry.message), ErrorWords.keep(entry.error))
-                : new Entry(entry.message, keepResponseStatus(entry.error));
+        if (isRecordMessage(entry.message)) {
+            return new Entry(ErrorWords.keep(entry.message), ErrorWords.keep(entry.error));
+        }
+        String types = bulkErrorTypes(entry.error);
+        return new Entry(
+                entry.message,
+                types.isEmpty()
+                        ? keepResponseStatus(entry.error)
+                        : REJECTED_DOCUMENT + ": " + types);
+    }
+
+    private static String bulkErrorTypes(String error) {
+        return BULK_ITEM_ERROR
+                .matcher(error)
+                .results()
+                .map(item -> item.group(1))
+                .distinct()
+                .limit(MAX_ERROR_TYPES)
+                .collect(Collectors.joining(", "));
     }
 
     private static boolean isRecordMessage(String message) {

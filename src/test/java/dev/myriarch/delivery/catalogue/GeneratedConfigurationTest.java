@@ -83,7 +83,7 @@ final class GeneratedConfigurationTest {
 
         Value config = render(starter, "--sample", "linux");
 
-        assertThat(assertDurable(config)).isEqualTo(16);
+        assertThat(assertDurable(config)).isEqualTo(18);
         assertThat(config.at("extensions").entriesOrEmpty()).containsOnlyKeys("file_storage/state");
         assertThat(hostNames(config)).containsExactly(LINUX_HOST, LINUX_HOST, LINUX_HOST);
     }

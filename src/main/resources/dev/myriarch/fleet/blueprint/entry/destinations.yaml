@@ -190,6 +190,40 @@ options:
           headers:
             Authorization: ${env:<NAME>_AUTHORIZATION}
 ---
+name: jaeger
+title: Jaeger
+summary: Sends traces to the OTLP endpoint of Jaeger, over gRPC.
+keywords: [tracing, spans]
+signals: [traces]
+tested: validated
+needs:
+  - Jaeger's OTLP receiver on an address that the hosts can reach, and a storage other than memory, which a restart of Jaeger empties.
+  - With authentication, the whole Authorization header, such as "Bearer ...", in the variable <NAME>_AUTHORIZATION.
+parameters:
+  - {name: endpoint, type: string, description: Host and port of Jaeger's OTLP receiver., example: "jaeger.example.com:4317", pattern: '[^@\s]+'}
+  - {name: tls, type: bool, description: Connect with TLS and verify the server's certificate., default: true}
+  - {name: login, type: bool, description: Send an Authorization header., default: false}
+# Jaeger accepts 4 MiB by default.
+maxRequestBytes: 4000000
+chart:
+  secrets: [{variable: <NAME>_AUTHORIZATION, with: login}]
+config: |
+  exporters:
+    otlp_grpc/<name>:
+      endpoint: "[[ .params.endpoint ]]"
+      tls:
+        insecure: "[[ not .params.tls ]]"
+      # Time for the largest request; one that times out is sent again.
+      timeout: 10s
+options:
+  - name: login
+    when: .params.login
+    config: |
+      exporters:
+        otlp_grpc/<name>:
+          headers:
+            Authorization: ${env:<NAME>_AUTHORIZATION}
+---
 name: kafka
 title: Kafka
 summary: Writes OTLP protobuf messages to one Kafka topic per signal.
@@ -406,6 +440,58 @@ metricProcessors: |
         metric_types: [histogram, exponentialhistogram]
       # Forgets a series that has ended.
       max_staleness: 1h
+---
+name: opensearch
+title: OpenSearch
+summary: Writes logs to daily indexes of OpenSearch. Its exporter loses data in an outage.
+keywords: [bulk, ss4o]
+signals: [logs]
+tested: end-to-end
+documentation: https://github.com/open-telemetry/opentelemetry-collector-contrib/tree/main/exporter/opensearchexporter
+needs:
+  - An index template for ss4o_logs-* with index.mapping.ignore_malformed. Without it, OpenSearch rejects each record with a masked value in a field that it knows as a number.
+  - After a parser, the step extract-message. A body that is a map is stored as one text.
+  - With authentication, the whole Authorization header, such as "Basic ...", in the variable <NAME>_AUTHORIZATION.
+loses:
+  - Every record that is sent while OpenSearch cannot be reached. The exporter's version 0.146 does not retry it, although its queue is on disk; later versions were not tested.
+  - All but one record of each request in flight when an index starts to refuse writes, as at a full disk. No counter shows this.
+  - Records with a masked map, in an index that knows the field as an object.
+parameters:
+  - {name: endpoint, type: string, description: URL of OpenSearch., example: "https://opensearch.example.com:9200", pattern: '(https?://|\$\{)\S+'}
+  - {name: dataset, type: string, description: "The indexes are ss4o_logs-DATASET-NAMESPACE-yyyy.MM.dd.", default: default, pattern: '[a-z0-9][a-z0-9_.]*'}
+  - {name: namespace, type: string, description: Second part of the indexes' names., default: namespace, pattern: '[a-z0-9][a-z0-9_.]*'}
+  - {name: login, type: bool, description: Send an Authorization header., default: false}
+maxRequestBytes: 2000000
+chart:
+  secrets: [{variable: <NAME>_AUTHORIZATION, with: login}]
+config: |
+  processors:
+    # The exporter would date a record without a time, such as a line that did not parse, to 1970.
+    transform/<name>.logs.export:
+      error_mode: silent
+      log_statements:
+        - context: log
+          conditions: [log.time_unix_nano == 0]
+          statements:
+            - set(log.time_unix_nano, log.observed_time_unix_nano)
+            - set(log.time, Now()) where log.time_unix_nano == 0
+  exporters:
+    opensearch/<name>:
+      http:
+        endpoint: "[[ .params.endpoint ]]"
+      dataset: "[[ .params.dataset ]]"
+      namespace: "[[ .params.namespace ]]"
+      logs_index: "ss4o_logs-[[ .params.dataset ]]-[[ .params.namespace ]]"
+      logs_index_time_format: yyyy.MM.dd
+options:
+  - name: login
+    when: .params.login
+    config: |
+      exporters:
+        opensearch/<name>:
+          http:
+            headers:
+              Authorization: ${env:<NAME>_AUTHORIZATION}
 ---
 name: s3
 title: Amazon S3

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DebugBackend;
-import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.FailureLogs;
 import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.ProcessUnderTest;
@@ -122,7 +121,6 @@ final class StarterHost implements AutoCloseable {
         String text = Files.readString(fleet);
         text = SupervisorFile.replace(text, "blueprint: linux-host", "blueprint: local");
         text = SupervisorFile.replace(text, "gateway.example.com:4317", "127.0.0.1:" + gatewayPort);
-        text = SupervisorFile.replace(text, "enabled: true,", "enabled: true, interval: 5s,");
         Files.writeString(fleet, text);
     }
 
@@ -150,22 +148,6 @@ final class StarterHost implements AutoCloseable {
         collector =
                 FailureLogs.add("collector", ProcessUnderTest.start(command, folder, environment));
         DebugBackend.await(collector, "Everything is ready");
-    }
-
-    DevServer startServer() {
-        return DevServer.start(folder.resolve("gitops"), folder.resolve("state"), 0);
-    }
-
-    /** Instead of {@link #start}: the collector gets its configuration from the server. */
-    Supervisor startSupervisor(DevServer server) throws IOException {
-        Path work = Files.createDirectories(folder.resolve("supervisor"));
-        Supervisor.Setup setup =
-                Supervisor.Setup.of(peers(), server.url(), server.enrollmentToken(), work);
-        for (var each : environment.entrySet()) {
-            setup = setup.withEnvironment(each.getKey(), each.getValue());
-        }
-        return Supervisor.start(
-                setup, SupervisorFile.replace(setup.yaml(), Supervisor.COLLECTOR, program.file));
     }
 
     private static Path peers() {

@@ -104,6 +104,10 @@ final class LossPropertyScenarioTest {
     private static List<String> runnableEntries(Distribution distribution) {
         return Catalogue.bundled().entries().stream()
                 .filter(distribution::canRun)
+                // Every route is one for logs.
+                .filter(entry ->
+                        entry.category() != CatalogueEntry.Category.DESTINATION
+                                || entry.signals().contains("logs"))
                 .map(CatalogueEntry::name)
                 .toList();
     }
