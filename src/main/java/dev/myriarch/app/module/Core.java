@@ -36,6 +36,7 @@ import dev.myriarch.platform.cluster.AvailabilityMonitor;
 import dev.myriarch.platform.cluster.EventBus;
 import dev.myriarch.platform.cluster.Leadership;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
+import dev.myriarch.platform.hold.pg.RestoreStatePg;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -179,7 +180,8 @@ public record Core(
                         settings.hostSecrets().grants(),
                         settings.hostSecrets().key()),
                 HostSecretFiles::read,
-                new KeyValueStorePg(ground.database(), ground.clock()));
+                new KeyValueStorePg(ground.database(), ground.clock()),
+                () -> new RestoreStatePg(ground.database()).read().position().reviewedAt());
     }
 
     /** Each caller gets its own cache of the shared value. */

@@ -29,7 +29,6 @@ import dev.myriarch.platform.cluster.JobRunner;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.gen.Operation;
-import dev.myriarch.platform.hold.pg.RestoreStatePg;
 import dev.myriarch.platform.system.Replicas;
 import java.time.Duration;
 import java.util.HashMap;
@@ -151,12 +150,7 @@ public final class HostSecretsCapability implements Capability {
                                 .transactions(each ->
                                         new SecretPublisher.Stores(
                                                 new KeyValueStorePg(each, core.clock()),
-                                                new AuditLogPg(each),
-                                                () ->
-                                                        new RestoreStatePg(each)
-                                                                .read()
-                                                                .position()
-                                                                .reviewedAt())),
+                                                new AuditLogPg(each))),
                         settings.settleTime());
         jobs.start(
                 Job.onLeader(

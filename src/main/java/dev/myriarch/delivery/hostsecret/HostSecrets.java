@@ -7,6 +7,7 @@ import dev.myriarch.platform.cluster.KeyValueStore;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -27,6 +29,7 @@ public final class HostSecrets {
     private final Settings settings;
     private final Function<Path, SecretReading> files;
     private final SecretRecords records;
+    private final Supplier<Instant> restoredAt;
     private volatile Map<String, SeenSecret> seen = Map.of();
     private volatile Map<String, Secret> values = Map.of();
     private volatile Optional<PublishedSecrets> published = Optional.empty();
@@ -41,8 +44,15 @@ public final class HostSecrets {
         }
     }
 
+    /**
+     * @param restoredAt when the last restore of the database was reviewed; the epoch without one
+     */
     public HostSecrets(
-            Settings settings, Function<Path, SecretReading> files, KeyValueStore store) {
+            Settings settings,
+            Function<Path, SecretReading> files,
+            KeyValueStore store,
+            Supplier<Instant> restoredAt) {
+        this.restoredAt = restoredAt;
         this.settings = settings;
         this.files = files;
         this.records = new SecretRecords(store);
@@ -159,6 +169,10 @@ public final class HostSecrets {
         replicas.forEach(id -> reports.put(id, stored.getOrDefault(id, Map.of())));
         reports.put(settings.replica(), seen);
         return reports;
+    }
+
+    Instant restoredAt() {
+        return restoredAt.get();
     }
 
     SecretRecords records() {

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.hostsecret;
 
 import dev.myriarch.delivery.hostpackage.HostPackageRollouts;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,20 +13,23 @@ import java.util.Set;
  */
 final class NewerSecrets {
     private final SecretRecords records;
+    private final Instant restoredAt;
     private final PublishedSecrets published;
     private final HostPackageRollouts rollouts;
     private final Map<String, Set<String>> rolledOut = new HashMap<>();
     private final Map<String, Optional<Set<String>>> names = new HashMap<>();
 
-    NewerSecrets(SecretRecords records, PublishedSecrets published, HostPackageRollouts rollouts) {
-        this.records = records;
+    NewerSecrets(HostSecrets secrets, PublishedSecrets published, HostPackageRollouts rollouts) {
+        this.records = secrets.records();
+        this.restoredAt = secrets.restoredAt();
         this.published = published;
         this.rollouts = rollouts;
     }
 
     /**
      * Either the database has lost the publication of the host's version, or the version has
-     * another value for a secret that went back to an earlier one.
+     * another value for a secret that has had no new value since a restore. A host that is behind
+     * the backup looks the same as one that a lost rotation took back to an earlier value.
      */
     boolean mayBeIn(String version, String fleet) {
         return names.computeIfAbsent(version, _ -> records.namesIn(published, version))
@@ -44,7 +48,7 @@ final class NewerSecrets {
     private boolean wouldGoBack(String name, String version, String fleet) {
         PublishedSecrets.Entry entry = published.byName().get(name);
         return entry != null
-                && entry.isEarlier()
+                && (entry.isEarlier() || entry.changedAt().isBefore(restoredAt))
                 && entry.fleets().contains(fleet)
                 && !entry.versions().contains(version);
     }

@@ -102,7 +102,7 @@ public final class SecretOverview {
                                 inDoubt(
                                         published.version(fleet),
                                         versions.getOrDefault(fleet, Map.of()))));
-        NewerSecrets newer = new NewerSecrets(secrets.records(), published, rollouts);
+        NewerSecrets newer = new NewerSecrets(secrets, published, rollouts);
         versions.forEach((fleet, hostsByVersion) ->
                 newerOnHosts(newer, fleet, hostsByVersion)
                         .ifPresent(problem -> obstacles.putIfAbsent(fleet, problem)));

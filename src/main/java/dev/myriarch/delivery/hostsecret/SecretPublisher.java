@@ -29,12 +29,8 @@ public final class SecretPublisher {
     private SecretAgreement agreement = SecretAgreement.NONE;
     private Instant lastRun = Instant.MIN;
 
-    /**
-     * A change takes effect only with its audit entry.
-     *
-     * @param restoredAt when the last restore of the database was reviewed; the epoch without one
-     */
-    public record Stores(KeyValueStore values, AuditLog audit, Supplier<Instant> restoredAt) {}
+    /** A change takes effect only with its audit entry. */
+    public record Stores(KeyValueStore values, AuditLog audit) {}
 
     /**
      * @param settle how long a change must last
@@ -63,7 +59,11 @@ public final class SecretPublisher {
         Optional<PublishedSecrets> before = secrets.records().published();
         agreement = agreement.observe(before.orElse(PublishedSecrets.NONE), reports(), now);
         Map<String, Optional<SeenSecret>> due = agreement.due(settle, now);
-        if (!due.isEmpty() && transactions.run(stores -> publish(stores, before, due, now))) {
+        if (due.isEmpty()) {
+            return;
+        }
+        Set<String> earlier = earlierValues(before.orElse(PublishedSecrets.NONE), due);
+        if (transactions.run(stores -> publish(stores, before, due, earlier, now))) {
             LOG.log(Level.INFO, "host secrets changed: {0}", String.join(", ", due.keySet()));
         }
     }
@@ -82,10 +82,10 @@ public final class SecretPublisher {
             Stores stores,
             Optional<PublishedSecrets> stored,
             Map<String, Optional<SeenSecret>> changes,
+            Set<String> earlier,
             Instant now) {
         PublishedSecrets before = stored.orElse(PublishedSecrets.NONE);
         SecretRecords records = new SecretRecords(stores.values());
-        Set<String> earlier = earlierValues(records, before, changes, stores.restoredAt().get());
         if (!records.publish(stored, before.with(changes, earlier, now))) {
             return false;
         }
@@ -109,24 +109,22 @@ public final class SecretPublisher {
 
     /** The files may come from an older backup than the database. */
     private Set<String> earlierValues(
-            SecretRecords records,
-            PublishedSecrets before,
-            Map<String, Optional<SeenSecret>> changes,
-            Instant restoredAt) {
+            PublishedSecrets before, Map<String, Optional<SeenSecret>> changes) {
+        Instant restoredAt = secrets.restoredAt();
         Set<String> earlier = new HashSet<>();
         before.byName()
                 .forEach((name, entry) ->
                         changes.getOrDefault(name, Optional.empty())
                                 .filter(_ -> entry.changedAt().isBefore(restoredAt))
                                 .flatMap(seen -> secrets.value(name, seen.digest()))
-                                .filter(value -> wasPublished(records, name, value))
+                                .filter(value -> wasPublished(name, value))
                                 .ifPresent(_ -> earlier.add(name)));
         return earlier;
     }
 
-    private boolean wasPublished(SecretRecords records, String name, Secret value) {
+    private boolean wasPublished(String name, Secret value) {
         FingerprintKey key = secrets.settings().key().orElseThrow();
-        return records.fingerprints(key, name).containsAll(key.fingerprints(value));
+        return secrets.records().fingerprints(key, name).containsAll(key.fingerprints(value));
     }
 
     private static AuditEvent audited(

@@ -91,10 +91,11 @@ public record SecretsSource(
     @Override
     public Predicate<String> newerVersions(Fleet fleet) {
         // From the database, because a host can install a version before this replica's refresh.
-        SecretRecords records = secrets.records();
         NewerSecrets newer =
                 new NewerSecrets(
-                        records, records.published().orElse(PublishedSecrets.NONE), rollouts);
+                        secrets,
+                        secrets.records().published().orElse(PublishedSecrets.NONE),
+                        rollouts);
         return version -> newer.mayBeIn(version, fleet.name());
     }
 

@@ -66,7 +66,8 @@ class RestoredSecretsPgTest {
                             List.of(new SecretGrant("key", Path.of("key"), List.of(fleet.name()))),
                             Optional.of(new FingerprintKey(new Secret("k".repeat(32))))),
                     _ -> SecretReading.of(new Secret(file)),
-                    values);
+                    values,
+                    () -> restoredAt);
     private final HostRolloutHistory history =
             new HostRolloutHistory(lab.versions.rollouts(), SECRETS);
     private final SecretsSource source =
@@ -148,6 +149,25 @@ class RestoredSecretsPgTest {
 
         assertAwaitsApproval(1);
         assertThat(problem()).contains("1 host may have a newer value");
+    }
+
+    @Test
+    void hostThatALostRotationTookBackToAKnownValueGetsTheBackupsOnlyAfterAnApproval() {
+        rotate();
+        lab.has(1, SECRETS, retired);
+        review();
+
+        lab.after(600);
+
+        assertAwaitsApproval(1);
+        assertThat(problem()).contains("1 host may have a newer value");
+
+        publish(RETIRED);
+        lab.run();
+
+        assertThat(lab.status()).isEqualTo(RolloutStatus.SUPERSEDED);
+        assertThat(lab.offered(1)).isEmpty();
+        assertThat(problem()).isEmpty();
     }
 
     @Test
@@ -328,8 +348,7 @@ class RestoredSecretsPgTest {
                         database.transactions(each ->
                                 new SecretPublisher.Stores(
                                         new KeyValueStorePg(each, lab.versions.clock()),
-                                        new AuditLogPg(each),
-                                        () -> restoredAt)),
+                                        new AuditLogPg(each))),
                         Duration.ZERO)
                 .run(lab.versions.clock().instant());
         secrets.refresh();

@@ -116,7 +116,8 @@ class HostSecretsPgTest {
                         new HostSecrets.Settings(
                                 replica, grants, Optional.of(new FingerprintKey(new Secret(key)))),
                         HostSecretFiles::read,
-                        new KeyValueStorePg(database.database(), clock));
+                        new KeyValueStorePg(database.database(), clock),
+                        () -> Instant.EPOCH);
         secrets.refresh();
         replicas.put(replica, secrets);
         publishers.put(
@@ -128,8 +129,7 @@ class HostSecretsPgTest {
                                 .transactions(each ->
                                         new SecretPublisher.Stores(
                                                 new KeyValueStorePg(each, clock),
-                                                new AuditLogPg(each),
-                                                () -> Instant.EPOCH)),
+                                                new AuditLogPg(each))),
                         Duration.ofSeconds(10)));
     }
 
