@@ -9,6 +9,7 @@ import dev.myriarch.lib.settings.ConfigException;
 import dev.myriarch.lib.yaml.CanonicalYaml;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -43,7 +44,8 @@ public final class ServerConfigCommand {
         @Option(
                 names = {"-c", "--config"},
                 paramLabel = "FILE",
-                description = "Settings file; MYRIARCH_ variables override it.")
+                description =
+                        "Settings file; MYRIARCH_ variables override it. Without it and without such variables: that of the package or Helm chart.")
         private @Nullable Path config;
 
         @Option(
@@ -67,7 +69,9 @@ public final class ServerConfigCommand {
 
         @Override
         public Integer call() {
-            Optional<Path> file = Optional.ofNullable(config);
+            Optional<Path> file =
+                    Optional.ofNullable(config)
+                            .or(() -> defaultFile(System.getenv(), SettingsDatabase.installed()));
             CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
             if (files && skipFiles) {
                 throw new CommandLine.ParameterException(
@@ -91,6 +95,13 @@ public final class ServerConfigCommand {
             String name = file.map(Path::toString).orElse("what the variables say");
             commandLine.getOut().println("OK: " + name + " is valid");
             return 0;
+        }
+
+        /** Variables alone can be a server's settings, and {@code serve} then reads no file. */
+        static Optional<Path> defaultFile(Map<String, String> variables, Optional<Path> installed) {
+            return variables.keySet().stream().anyMatch(name -> name.startsWith("MYRIARCH_"))
+                    ? Optional.empty()
+                    : installed;
         }
 
         private static String line(String kind, String problem) {

@@ -109,7 +109,7 @@ final class SettingsDatabase {
         }
     }
 
-    private static Optional<Path> installed() {
+    static Optional<Path> installed() {
         return INSTALLED.stream().filter(Files::exists).findFirst();
     }
 

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +52,18 @@ class ServerConfigCommandTest {
         all[3] = config.toString();
         System.arraycopy(more, 0, all, 4, more.length);
         return CommandRun.of(all);
+    }
+
+    @Test
+    void validatesTheInstalledSettingsUnlessVariablesGiveOthers() {
+        Optional<Path> installed = Optional.of(Path.of("/etc/myriarch/myriarch.yaml"));
+
+        assertThat(ServerConfigCommand.Validate.defaultFile(Map.of("HOME", "/root"), installed))
+                .isEqualTo(installed);
+        assertThat(
+                        ServerConfigCommand.Validate.defaultFile(
+                                Map.of("MYRIARCH_DATABASE_DSN", "x"), installed))
+                .isEmpty();
     }
 
     @Test
