@@ -31,10 +31,9 @@ final class ServiceAccessAdvice {
     private static Optional<String> advice(String named, SettingsDirectory directory) {
         Path stored = Path.of(directory.withStoredPaths(named));
         if (stored.equals(Path.of(named))) {
-            return Optional.of(
-                            "root can read it, but the service has its own user and no access to /root, /home or /tmp: copy it to %s, or a secret to %s/secrets"
-                                    .formatted(directory.root(), directory.root()))
-                    .filter(_ -> Files.isReadable(stored));
+            return Files.isReadable(stored)
+                    ? Optional.of(forRootOnly(stored, directory))
+                    : Optional.empty();
         }
         if (Files.isSymbolicLink(stored)) {
             return Optional.of(
@@ -45,5 +44,19 @@ final class ServiceAccessAdvice {
                         ? "systemd does not pass %s to the service: use only letters, digits, dots and dashes in its name"
                                 .formatted(stored)
                         : "create " + stored);
+    }
+
+    private static String forRootOnly(Path file, SettingsDirectory directory) {
+        String start = "root can read it, but the service has its own user";
+        String credential = SettingsDirectory.CREDENTIALS + file.getFileName();
+        if (directory.secrets().equals(file.getParent())) {
+            return "%s: name it as %s".formatted(start, credential);
+        }
+        String asSecret =
+                "copy a secret to %s and name it as %s".formatted(directory.secrets(), credential);
+        return directory.root().equals(file.getParent()) && !Files.isSymbolicLink(file)
+                ? "%s: %s; if it is no secret, run chmod o+r %s".formatted(start, asSecret, file)
+                : "%s and no access to /root, /home or /tmp: %s; if it is no secret, copy it to %s with mode 644"
+                        .formatted(start, asSecret, directory.root());
     }
 }

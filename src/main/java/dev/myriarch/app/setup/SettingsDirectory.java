@@ -27,7 +27,7 @@ public record SettingsDirectory(Path root, boolean isForUnit) {
     static final String CREDENTIALS_DIRECTORY = "/run/credentials/myriarchd.service";
 
     private static final String SECRETS = "secrets/";
-    private static final String CREDENTIALS = CREDENTIALS_DIRECTORY + "/secrets_";
+    static final String CREDENTIALS = CREDENTIALS_DIRECTORY + "/secrets_";
 
     public static SettingsDirectory at(Path directory) {
         Path root = directory.toAbsolutePath().normalize();

@@ -1,8 +1,8 @@
 package dev.myriarch.lib.settings;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.Set;
  */
 public final class FileChecks {
     private final Set<Problem> problems = new LinkedHashSet<>();
-    private boolean isFileMissing;
+    private boolean isFileUnreadable;
 
     /** Loads a file; the result is not needed. */
     public interface Loader {
@@ -29,7 +29,7 @@ public final class FileChecks {
     public void read(List<SecretFile> all, SecretLocations secrets) {
         for (SecretFile file : all) {
             boolean readable = Files.isReadable(file.file()) && !Files.isDirectory(file.file());
-            isFileMissing |= !readable;
+            isFileUnreadable |= !readable;
             if (!readable || secrets.files().contains(file)) {
                 load(file.setting(), file::read);
             }
@@ -45,7 +45,10 @@ public final class FileChecks {
         } catch (ConfigException e) {
             problems.addAll(e.problems());
         } catch (IOException | RuntimeException e) {
-            if (!isFileMissing || !(e.getCause() instanceof NoSuchFileException)) {
+            // read() has reported such a file, under the setting that names it.
+            boolean isAboutAccess =
+                    e instanceof FileSystemException || e.getCause() instanceof FileSystemException;
+            if (!isFileUnreadable || !isAboutAccess) {
                 problems.add(
                         new Problem(setting, Optional.empty(), String.valueOf(e.getMessage())));
             }

@@ -5,6 +5,7 @@ import dev.myriarch.lib.base.SecretText;
 import dev.myriarch.lib.base.TextException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -34,6 +35,8 @@ public record SecretFile(String setting, Path file) {
             throw failure("the file %s, %s".formatted(file, e.located()));
         } catch (NoSuchFileException e) {
             throw failure("the file %s does not exist".formatted(file));
+        } catch (AccessDeniedException e) {
+            throw failure("the file %s cannot be read: permission denied".formatted(file));
         } catch (IOException e) {
             throw failure("the file %s cannot be read: %s".formatted(file, e.getMessage()));
         }

@@ -10,6 +10,7 @@ import dev.myriarch.lib.yaml.YamlNode.MappingNode;
 import dev.myriarch.lib.yaml.YamlReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -91,6 +92,8 @@ public final class SettingsYaml {
             throw failure("the file %s, %s".formatted(file, e.located()));
         } catch (NoSuchFileException e) {
             throw failure("the file %s does not exist".formatted(file));
+        } catch (AccessDeniedException e) {
+            throw failure("the file %s cannot be read: permission denied".formatted(file));
         } catch (IOException e) {
             throw failure("the file %s cannot be read: %s".formatted(file, e.getMessage()));
         }

@@ -123,10 +123,25 @@ final class ServiceCheckTest {
                         ServiceAccessAdvice.addTo(
                                 "a: the file " + CREDENTIAL + "new does not exist", directory))
                 .endsWith("create " + etc.resolve("secrets/new"));
-        assertThat(
-                        ServiceAccessAdvice.addTo(
-                                "a: the file " + original + " cannot be read", directory))
-                .contains("root can read it");
         assertThat(ServiceAccessAdvice.addTo(absent, directory)).isEqualTo(absent);
+    }
+
+    @Test
+    void adviceForAFileThatOnlyRootReadsDependsOnItsPlace(@TempDir Path folder) throws IOException {
+        SettingsDirectory directory = new SettingsDirectory(folder.resolve("etc"), true);
+        Files.createDirectories(directory.secrets());
+
+        assertThat(adviceFor(folder.resolve("key"), directory))
+                .contains("copy it to " + directory.root() + " with mode 644", CREDENTIAL + "key");
+        assertThat(adviceFor(directory.root().resolve("ca.crt"), directory))
+                .contains("chmod o+r " + directory.root().resolve("ca.crt"))
+                .doesNotContain("copy it");
+        assertThat(adviceFor(directory.secrets().resolve("key"), directory))
+                .endsWith("own user: name it as " + CREDENTIAL + "key");
+    }
+
+    private static String adviceFor(Path file, SettingsDirectory directory) throws IOException {
+        return ServiceAccessAdvice.addTo(
+                "a: the file " + Files.createFile(file) + " cannot be read", directory);
     }
 }
