@@ -208,10 +208,11 @@ class BridgeScenarioTest {
             assertThat(generations(lab)).containsExactly(3, 2, 2);
 
             assertThat(lab.rollouts().act(waiting, "approve", "{\"wave\": 1}")).isEqualTo(200);
+            // After these restarts, the server takes about two minutes to start the targets.
+            awaitRunning(lab, "second", 3);
             Value done = lab.rollouts().await("bridged", "completed");
             assertThat(lab.rollouts().targets(done).values()).hasSize(3).containsOnly("succeeded");
             assertThat(text(done, "waves.0.dataFlow.state")).isNotEmpty().isNotEqualTo("passed");
-            awaitRunning(lab, "second", 3);
 
             // In an update of the Bridge's own Deployment, the new pod starts before the old one
             // ends.
