@@ -14,6 +14,7 @@ import dev.myriarch.delivery.rollout.analysis.series.Series;
 import dev.myriarch.delivery.rollout.analysis.series.SeriesKey;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.fleet.blueprint.entry.SourceMarkConfig;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.ContentCounters;
@@ -54,12 +55,20 @@ record ContentRule(RoundInput round, ControlGroup control) {
                 ContentSample.of(seen.before().samples())
                         .last(round.millis(Comparison.WINDOW), BASELINE_RECORDS);
         ContentSample after = ContentSample.of(seen.history());
+        // A backlog raises the volume, and a higher volume can explain almost any shift.
+        List<ContentSample> periods =
+                Stream.of(after, after.afterBacklog(before.rate())).distinct().toList();
+        boolean isOfSenders = maySendersHaveChanged(seen, after);
         List<Symptom> symptoms = new ArrayList<>();
         Set<DeclaredEffect.Type> found = EnumSet.noneOf(DeclaredEffect.Type.class);
         for (ContentDamage damage : ContentDamage.values()) {
             // One cause is one finding: records without a severity are no errors either.
             if (!found.contains(damage.declaration) && !isDeclared(seen, damage)) {
-                Optional<Symptom> symptom = symptom(seen, damage, before, after);
+                Optional<Symptom> symptom =
+                        periods.stream()
+                                .flatMap(each ->
+                                        symptom(seen, damage, before, each, isOfSenders).stream())
+                                .min(Comparator.comparing(Symptom::grade));
                 symptom.ifPresent(symptoms::add);
                 symptom.filter(Symptom::isCertain).ifPresent(_ -> found.add(damage.declaration));
             }
@@ -97,8 +106,13 @@ record ContentRule(RoundInput round, ControlGroup control) {
     }
 
     private Optional<Symptom> symptom(
-            Observation seen, ContentDamage damage, ContentSample before, ContentSample after) {
-        Mix mix = mix(seen, damage, before, after);
+            Observation seen,
+            ContentDamage damage,
+            ContentSample before,
+            ContentSample after,
+            boolean isOfSenders) {
+        double volume = before.rate() > 0 && after.rate() > 0 ? after.rate() / before.rate() : 1;
+        Mix mix = mix(seen, damage, before, after, volume);
         // Lines that waited in a file are read late, and their timestamps are right all the same.
         ContentSample later = damage == ContentDamage.TIME_OFF ? after.steady() : after;
         List<Boolean> sides =
@@ -112,16 +126,19 @@ record ContentRule(RoundInput round, ControlGroup control) {
                                         .map(has ->
                                                 ContentShift.of(damage, check, has, before, later)))
                         .flatMap(Optional::stream)
-                        .filter(each -> each.hasMoved(Mix.SAME))
+                        .filter(each -> each.hasMoved(Mix.SAME) || each.hasFallen(CERTAIN))
                         .max(
                                 Comparator.comparingDouble(
                                                 (ContentShift each) -> each.evidence(mix))
                                         .thenComparingDouble(ContentShift::size));
         return worst.map(shift -> {
-            Grade grade =
-                    maySendersHaveChanged(seen, after)
-                            ? Grade.UNCLEAR
-                            : grade(shift.evidence(mix), after);
+            Grade grade = isOfSenders ? Grade.UNCLEAR : grade(shift.evidence(mix), after);
+            if (grade == Grade.UNCLEAR
+                    && volume > 1
+                    && mayHaveBacklog(seen)
+                    && shift.evidence(mix(seen, damage, before, after, 1)) >= CERTAIN) {
+                grade = Grade.SUSPECTED;
+            }
             Symptom symptom = describe(seen, shift, grade, after);
             return symptom.grade() == Grade.UNCLEAR
                     ? symptom
@@ -140,6 +157,11 @@ record ContentRule(RoundInput round, ControlGroup control) {
                 && !after.last(round.millis(Comparison.WINDOW), BASELINE_RECORDS).equals(after);
     }
 
+    /** Whether a higher volume may soon end, so that further reports can decide. */
+    private boolean mayHaveBacklog(Observation seen) {
+        return seen.isFirstJudgement() && !hasChangedSource(seen);
+    }
+
     private Grade grade(double evidence, ContentSample after) {
         if (evidence >= CERTAIN && after.period().covers(round.millis(Judge.EVIDENCE))) {
             return Grade.PAUSE;
@@ -154,18 +176,20 @@ record ContentRule(RoundInput round, ControlGroup control) {
      * rare mask.
      */
     private static Mix mix(
-            Observation seen, ContentDamage damage, ContentSample before, ContentSample after) {
-        ChangeScope scope = seen.scope();
-        List<ComponentRef> editors = scope.graph().contentEditors();
+            Observation seen,
+            ContentDamage damage,
+            ContentSample before,
+            ContentSample after,
+            double volume) {
+        List<ComponentRef> editors = seen.scope().graph().contentEditors();
         double kept = 1 - after.discardedBy(editors);
         double known = 1 - before.discardedBy(editors);
-        double volume = before.rate() > 0 && after.rate() > 0 ? after.rate() / before.rate() : 1;
         // The restart closes a listener's connections, and a load balancer deals them out anew.
         boolean listens = listens(seen);
         double turnover = listens ? SenderTurnover.of(before, after, SUSPECTED) : 0;
         if (turnover > 0
                 || (listens && !Comparison.isAlike(volume, kept / known))
-                || scope.endpoints().stream().anyMatch(ContentRule::isChangedSource)) {
+                || hasChangedSource(seen)) {
             kept = Math.min(kept, Math.min(volume, 1 - turnover));
             known = Math.min(known, Math.min(1 / volume, 1 - turnover));
         }
@@ -178,6 +202,10 @@ record ContentRule(RoundInput round, ControlGroup control) {
         return seen.scope().endpoints().stream()
                 .filter(each -> each.isShared() && each.name().signal() == FlowSignal.LOGS)
                 .anyMatch(each -> seen.before().hasTraffic(each.keys()));
+    }
+
+    private static boolean hasChangedSource(Observation seen) {
+        return seen.scope().endpoints().stream().anyMatch(ContentRule::isChangedSource);
     }
 
     private static boolean isChangedSource(ChangeScope.Endpoint endpoint) {
@@ -261,9 +289,17 @@ record ContentRule(RoundInput round, ControlGroup control) {
                                 damage.move.isRise() ? 1 : Math.max(COLLAPSED, later / earlier))));
     }
 
-    /** Any changed component can carry it. One that reports logs is the likeliest cause. */
+    /**
+     * Any changed component can carry it. The likeliest cause is one that reports logs, and that
+     * does more than mark the source of a step.
+     */
     private static Optional<String> declaration(Observation seen, ContentDamage damage) {
-        List<ComponentRef> editors = seen.scope().graph().contentEditors();
+        List<ComponentRef> editors =
+                seen.scope().graph().contentEditors().stream()
+                        .sorted(
+                                Comparator.comparing(
+                                        each -> each.id().endsWith(SourceMarkConfig.SUFFIX)))
+                        .toList();
         Stream<ComponentRef> withLogs =
                 editors.stream()
                         .filter(each -> {

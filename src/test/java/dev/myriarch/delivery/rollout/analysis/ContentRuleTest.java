@@ -232,6 +232,86 @@ final class ContentRuleTest {
                 .allSatisfy(each -> assertThat(damage(each)).isEmpty());
     }
 
+    /** A slow restart leaves lines in files, and the collector reads them in the next reports. */
+    private WrittenFleet.Host withBacklog(int reports, List<Kind> after) {
+        return canary(
+                SampledLogs.of(
+                        1,
+                        report ->
+                                report < 0
+                                        ? USUAL
+                                        : all(
+                                                after,
+                                                each -> each.times(report < reports ? 4 : 1))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2", "4", "6"})
+    void passesNoHostWhoseBacklogHidesDamage(int reports) {
+        WrittenFleet.Host host =
+                withBacklog(reports, List.of(PLAIN, WEB.with(TEXT_BODY, true), SECRETS, ERRORS));
+
+        for (int report = 1; report < reports + 3; report++) {
+            fleet.round(report, 0);
+            assertThat(host.status).as("report %d", report).isEqualTo(TargetStatus.VERIFYING);
+        }
+
+        assertThat(damage(fleet.round(reports + 3, 0))).containsExactly("text_body");
+    }
+
+    @Test
+    void aBacklogAloneDelaysNoHost() {
+        WrittenFleet.Host host = withBacklog(2, USUAL);
+
+        IntStream.rangeClosed(1, 5).forEach(reports -> fleet.round(reports, 0));
+
+        assertThat(host.status).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void passesWithANoteWhenTheHigherVolumeLasts() {
+        WrittenFleet.Host host =
+                canary(SampledLogs.of(1, List.of(PLAIN), List.of(PLAIN, Kind.of(400, TEXT_BODY))));
+        run();
+        assertThat(host.status).isEqualTo(TargetStatus.VERIFYING);
+
+        Analysis analysis = fleet.round(9, 0);
+
+        assertThat(host.status).isEqualTo(TargetStatus.SUCCEEDED);
+        assertThat(analysis.notChecked()).anyMatch(each -> each.startsWith("the parsing of logs"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60, 80, true, false", "150, 450, false, true", "0, 140, false, false"})
+    void pausesForOneBrokenMaskOfTwoOrNotesASmallerFall(
+            int broken, int working, boolean pauses, boolean isNoted) {
+        Kind other = Kind.of(working, MASKED);
+        Kind rest = Kind.of(1000 - broken - working);
+
+        Analysis analysis =
+                run(
+                        List.of(rest, other, Kind.of(broken, MASKED)),
+                        List.of(rest, other, Kind.of(broken)));
+
+        assertThat(damage(analysis).contains("less_masked")).isEqualTo(pauses);
+        assertThat(analysis.notChecked().toString().contains("the masking of logs on 1 of 1"))
+                .isEqualTo(isNoted);
+    }
+
+    @Test
+    void suggestsTheAddedStepAndNotTheProcessorThatMarksItsSource() {
+        String marked =
+                BEFORE.replace("[transform]", "[resource/journald.source, transform/new]")
+                        .replace("{transform:", "{resource/journald.source: {}, transform/new:");
+        fleet.add(
+                0,
+                TargetStatus.VERIFYING,
+                new Configs(EffectLab.PLAIN, marked),
+                SampledLogs.of(1, USUAL, WEB_WITHOUT_SEVERITY));
+
+        assertThat(run().pausing().getFirst().text()).contains("{processor: transform/new,");
+    }
+
     @ParameterizedTest
     @CsvSource({"true, 20, false", "true, 5, true", "false, 20, true"})
     void aShareThatMovesLateIsARegressionUnlessSendersCanHaveMovedIt(

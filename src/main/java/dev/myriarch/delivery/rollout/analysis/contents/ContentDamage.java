@@ -38,6 +38,7 @@ public enum ContentDamage {
         RISE,
         /** Errors rise without any change, so it takes far more. */
         LARGE_RISE,
+        /** By a third, so that one broken mask of two shows. */
         FALL,
         COLLAPSE,
         /** A bit of a name's hash loses one of its two values. Other shifts are only traffic. */
@@ -55,7 +56,7 @@ public enum ContentDamage {
             return switch (this) {
                 case RISE -> after >= before + 0.05 + before * (1 - before) / 2;
                 case LARGE_RISE -> after >= before + 0.3;
-                case FALL -> before > 0 && after <= before / 2;
+                case FALL -> before > 0 && after <= before * 2 / 3;
                 case COLLAPSE -> before > 0 && after <= before / 10;
                 case REPLACEMENT -> before >= COMMON_NAME && after <= before / 20;
             };

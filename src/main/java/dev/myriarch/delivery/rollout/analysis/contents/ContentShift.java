@@ -70,6 +70,13 @@ public record ContentShift(
         return damage.move.isReached(worstHarmless(mix), after.value());
     }
 
+    /** Whether a share that must not fall has fallen beyond sampling noise, however little. */
+    public boolean hasFallen(double deviations) {
+        return damage.move == ContentDamage.Move.FALL
+                && after.value() < before.value()
+                && before.distanceTo(after) >= deviations;
+    }
+
     /** The standard deviations beyond what the mix explains; zero unless it {@link #hasMoved}. */
     public double evidence(Mix mix) {
         return hasMoved(mix)

@@ -19,6 +19,9 @@ import java.util.function.ToDoubleFunction;
  * @param reports oldest first; they may be of several collector processes
  */
 public record ContentSample(List<FlowSample> reports) {
+    /** A report with this many times the usual volume may have records that waited. */
+    private static final double BACKLOG = 1.5;
+
     /** Leaves out the reports under back pressure, which count a batch once for each attempt. */
     public static ContentSample of(List<FlowSample> all) {
         return new ContentSample(all.stream().filter(each -> !isRefusing(each.figures())).toList());
@@ -81,6 +84,21 @@ public record ContentSample(List<FlowSample> reports) {
     /** Without the first report, if there are others: it has what waited during the restart. */
     public ContentSample steady() {
         return new ContentSample(reports.subList(reports.size() > 1 ? 1 : 0, reports.size()));
+    }
+
+    /**
+     * The reports from the first one whose volume is back at a usual rate; all if none is. After a
+     * slow restart, reading what has waited takes several reports.
+     */
+    public ContentSample afterBacklog(double usualRate) {
+        List<FlowSample> steady = steady().reports;
+        List<FlowSample> rest =
+                steady.stream()
+                        .dropWhile(each ->
+                                each.figures().of(ContentCounters.SAMPLER).accepted()
+                                        > BACKLOG * usualRate)
+                        .toList();
+        return rest.isEmpty() || rest.size() == steady.size() ? this : new ContentSample(rest);
     }
 
     /** Exported records a second. */
