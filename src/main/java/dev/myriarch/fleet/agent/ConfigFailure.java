@@ -12,6 +12,9 @@ import java.util.stream.Stream;
  * @param at when the agent reported the failure
  */
 public record ConfigFailure(ConfigHash hash, String error, Instant at) {
+    /** A supervisor's error when the collector was not healthy in time, as on a busy host. */
+    public static final String APPLY_TIMEOUT = "Config apply timeout exceeded";
+
     static final String VALIDATION_KILLED = "config validation failed: signal: killed";
 
     /**

@@ -60,7 +60,7 @@ final class FailedMark {
     /** A supervisor's timeout does not say why the collector was unhealthy; its health does. */
     static String explained(DecisionDraft draft, String error) {
         String health = draft.state().collector().healthCause();
-        return error.equals("Config apply timeout exceeded") && !health.isEmpty()
+        return error.equals(ConfigFailure.APPLY_TIMEOUT) && !health.isEmpty()
                 ? error + ": " + health
                 : error;
     }

@@ -15,6 +15,7 @@ import dev.myriarch.delivery.rollout.decision.UnloadedTargetSummary;
 import dev.myriarch.delivery.rollout.decision.Verdict;
 import dev.myriarch.delivery.rollout.decision.Verdict.Becomes;
 import dev.myriarch.delivery.rollout.decision.Verdict.Hold;
+import dev.myriarch.fleet.agent.ConfigFailure;
 import dev.myriarch.lib.base.Value;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -222,9 +223,8 @@ public final class TargetStarter {
                     case UNKNOWN -> true;
                     case MATCHES, KEPT, DUE -> !TargetRefMatcher.has(context.kind(), agent, from);
                 };
-        // Since the planning, the agent may have refused the configuration to go back to.
         RolloutTarget target =
-                isOutdated || TargetRefMatcher.is(agent.wanted().failed(), from)
+                isOutdated || hasRefusedWayBack(view.target(), agent)
                         ? view.target().withoutWayBack()
                         : view.target();
         draft.offer(agent, target.refs().to());
@@ -237,6 +237,22 @@ public final class TargetStarter {
         boolean hasIt = TargetRefMatcher.has(context.kind(), agent, target.refs().to());
         Duration next = hasIt ? Duration.ZERO : context.policy().timing().applyTimeout();
         draft.wake(context.now().plus(next));
+    }
+
+    /**
+     * Since the planning, the agent may have refused the configuration to go back to. A timeout
+     * after an earlier attempt is no refusal: a busy host times out on the change and then on its
+     * rollback, and the analysis needs that configuration to know what changes.
+     */
+    private static boolean hasRefusedWayBack(RolloutTarget target, AgentView agent) {
+        if (!TargetRefMatcher.is(agent.wanted().failed(), target.refs().from())) {
+            return false;
+        }
+        boolean isTimeout =
+                TargetRefMatcher.isValidationTimeout(agent)
+                        || TargetRefMatcher.configError(agent)
+                                .startsWith(ConfigFailure.APPLY_TIMEOUT);
+        return target.state().attempt() == 0 || !isTimeout;
     }
 
     /** The view of a wave that begins only now may lack its targets. */

@@ -14,6 +14,8 @@ import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.DisconnectCause;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Agents get back what they had before. */
 class RollbackTest {
@@ -57,6 +59,24 @@ class RollbackTest {
 
         assertThat(lab.reason(0)).isEqualTo("nothing_before");
         assertThat(lab.agentOf(lab.target(0)).view().wanted().desired()).contains(TestAgent.NEW);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Config apply timeout exceeded, true",
+        "config validation failed: signal: killed, true",
+        "disk full, false"
+    })
+    void aRetryKeepsThePreviousConfigurationIfItsRollbackOnlyTimedOut(String error, boolean keeps) {
+        RolloutLab lab = RolloutLab.config(Policies.plain(RolloutKind.CONFIG).policy(), 1).tick();
+        lab.agent(0, agent -> agent.refuses("Config apply timeout exceeded", lab.now)).tick();
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.FAILED);
+        lab.agent(0, agent -> agent.offered(TestAgent.OLD).refuses(error, lab.now));
+
+        lab.request(OperatorAction.RETRY_FAILED).allApply();
+
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.VERIFYING);
+        assertThat(lab.target(0).refs().from()).isEqualTo(keeps ? TestAgent.OLD.hex() : "");
     }
 
     @Test
