@@ -133,7 +133,7 @@ class UpgradeScenarioTest {
         entrance.setTarget(replicas.getFirst().url().getPort());
         assertThat(areChangesStopped()).isTrue();
         // Without admission, as after a restore that the server cannot detect.
-        command("review-restore", "--planned-move");
+        command("review-restore", "--planned-move", "--accept-lost-changes");
         Await.until("the hold ends", SOON, () -> !areChangesStopped());
 
         approve(1);
@@ -228,8 +228,10 @@ class UpgradeScenarioTest {
                         row -> row.text("line"));
     }
 
-    private List<String> command(String name, String argument) {
-        CommandRun run = CommandRun.of(name, argument, "--config", cluster.config().toString());
+    private List<String> command(String... arguments) {
+        List<String> words = new ArrayList<>(List.of(arguments));
+        words.addAll(List.of("--config", cluster.config().toString()));
+        CommandRun run = CommandRun.of(words.toArray(String[]::new));
         assertThat(run.code()).as(run.out() + run.err()).isZero();
         return run.out();
     }
