@@ -23,13 +23,6 @@ final class OpenSearchScenarioTest {
     private static final StarterHost.Collector COLLECTOR =
             new StarterHost.Collector("otelcol-opensearch", "0.149.0");
 
-    /** As an application wrote it before its field pin was masked. */
-    private static final String NUMERIC_PIN =
-            """
-            {"index_patterns": ["ss4o_logs-*"], "template": {"settings": %s,
-              "mappings": {"properties": {"attributes": {"properties": {"pin": {"type": "long"}}}}}}}
-            """;
-
     @TempDir Path folder;
 
     /** Apart from the other folder, because its owner changes. */
@@ -57,7 +50,14 @@ final class OpenSearchScenarioTest {
 
     @Test
     void storesTheStartersLogsWithTheManualsTemplateAndLosesSomeAtAWriteBlock() throws IOException {
-        node.request("PUT", "/_index_template/logs", NUMERIC_PIN.formatted(manualsSettings()));
+        // The mapping is as an application wrote it before its field pin was masked.
+        String template =
+                """
+                {"index_patterns": ["ss4o_logs-*"], "template": {"settings": %s,
+                  "mappings": {"properties": {"attributes": {"properties": {"pin": {"type": "long"}}}}}}}
+                """
+                        .formatted(manualsSettings());
+        node.request("PUT", "/_index_template/logs", template);
         Instant started = Instant.now();
         try (StarterHost host =
                 StarterHost.with(
