@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.JsonPaths;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Keeps the OTLP requests that an exporter with {@link #SETTINGS} sends. Thread-safe. */
 final class JsonBackend implements AutoCloseable {
@@ -51,16 +51,7 @@ final class JsonBackend implements AutoCloseable {
      * @param path keys with dots between them; a list stands for its elements
      */
     List<Value> all(String path) {
-        Stream<Value> found = requests.stream();
-        for (String key : path.split("\\.", -1)) {
-            found =
-                    found.map(each -> each.at(key))
-                            .flatMap(each ->
-                                    each instanceof Value.Mapping
-                                            ? Stream.of(each)
-                                            : each.elementsOrEmpty().stream());
-        }
-        return found.toList();
+        return JsonPaths.all(List.copyOf(requests), path);
     }
 
     List<Value> await(String path, Predicate<List<Value>> isComplete) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.JsonPaths;
 import dev.myriarch.testing.ListenPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -142,7 +143,7 @@ final class SeaweedFsScenarioTest {
                 BackendProcess.LIMIT,
                 () -> !bucket.read("otel", "metrics").isEmpty());
         String path = "resourceMetrics.scopeMetrics.metrics.gauge.dataPoints";
-        assertThat(all(bucket.read("otel", "metrics"), path))
+        assertThat(JsonPaths.all(bucket.read("otel", "metrics"), path))
                 .extracting(point -> text(point.at("asInt")) + " " + time(point.at("timeUnixNano")))
                 .containsOnly("7 " + Shop.time(0));
     }
@@ -158,8 +159,8 @@ final class SeaweedFsScenarioTest {
 
     private List<StoredLog> logs(String prefix) {
         List<StoredLog> logs = new ArrayList<>();
-        for (Value group : all(bucket.read(prefix, "logs"), "resourceLogs")) {
-            for (Value record : all(List.of(group), "scopeLogs.logRecords")) {
+        for (Value group : JsonPaths.all(bucket.read(prefix, "logs"), "resourceLogs")) {
+            for (Value record : JsonPaths.all(List.of(group), "scopeLogs.logRecords")) {
                 Map<String, String> fields = attributes(record);
                 fields.putAll(attributes(group.at("resource")));
                 boolean hasTime = record.entriesOrEmpty().containsKey("timeUnixNano");
@@ -178,7 +179,7 @@ final class SeaweedFsScenarioTest {
     }
 
     private List<Value> spans() {
-        return all(bucket.read("otel", "traces"), "resourceSpans.scopeSpans.spans");
+        return JsonPaths.all(bucket.read("otel", "traces"), "resourceSpans.scopeSpans.spans");
     }
 
     private Set<Integer> traces() {
@@ -186,22 +187,6 @@ final class SeaweedFsScenarioTest {
                 .flatMap(span -> Stream.ofNullable(attributes(span).get("order.id")))
                 .map(Integer::valueOf)
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    /**
-     * @param path keys with dots between them; a list stands for its elements
-     */
-    private static List<Value> all(List<Value> roots, String path) {
-        Stream<Value> found = roots.stream();
-        for (String key : path.split("\\.", -1)) {
-            found =
-                    found.map(each -> each.at(key))
-                            .flatMap(each ->
-                                    each instanceof Value.Mapping
-                                            ? Stream.of(each)
-                                            : each.elementsOrEmpty().stream());
-        }
-        return found.toList();
     }
 
     private static Map<String, String> attributes(Value owner) {
