@@ -309,6 +309,7 @@ record ContentRule(RoundInput round, ControlGroup control) {
         return Stream.concat(withLogs, editors.stream())
                 .findFirst()
                 .map(each -> DeclaredEffect.of(each, LOGS, damage.declaration))
-                .map(seen.expectations()::matchingDeclaration);
+                .map(seen.expectations()::matchingDeclaration)
+                .or(seen::whyUndeclarable);
     }
 }

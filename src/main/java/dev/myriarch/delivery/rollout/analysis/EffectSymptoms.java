@@ -248,7 +248,10 @@ record EffectSymptoms(
                 && symptom.subject().code() != FindingCode.VANISHED
                 && worst > 0
                 && seen.scope().kind() != ChangeScope.Kind.PROCESS) {
-            text += "; " + declaration(expected, worst, symptom);
+            text +=
+                    "; "
+                            + seen.whyUndeclarable()
+                                    .orElseGet(() -> declaration(expected, worst, symptom));
         }
         return symptom.graded(symptom.grade(), text)
                 .withEffect(new Measurement.Effect(expected.name().component(), worst));

@@ -54,11 +54,13 @@ final class NoisySteps {
             if (first.scope().kind() != ChangeScope.Kind.PROCESS) {
                 text +=
                         "; "
-                                + first.expectations()
-                                        .matchingRange(
-                                                receiver,
-                                                items.meanFactor(),
-                                                round.directionLimits());
+                                + first.whyUndeclarable()
+                                        .orElseGet(() ->
+                                                first.expectations()
+                                                        .matchingRange(
+                                                                receiver,
+                                                                items.meanFactor(),
+                                                                round.directionLimits()));
             }
             return new Symptom(
                     Subject.of(

@@ -97,6 +97,17 @@ record Observation(
                 expectations);
     }
 
+    /**
+     * The clause to end a finding with in place of a matching declaration, if no entry can apply.
+     * An entry belongs to a difference between two configurations.
+     */
+    Optional<String> whyUndeclarable() {
+        return scope.kind() == ChangeScope.Kind.FIRST && target.configs().from().isEmpty()
+                ? Optional.of(
+                        "declarations do not apply to a host whose previous configuration failed or is unknown")
+                : Optional.empty();
+    }
+
     boolean isFirstJudgement() {
         return target.status() == TargetStatus.VERIFYING;
     }

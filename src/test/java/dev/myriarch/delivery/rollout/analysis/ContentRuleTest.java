@@ -101,6 +101,16 @@ final class ContentRuleTest {
         assertThat(AnalysisJson.readFinding(stored).subject()).isEqualTo(finding.subject());
     }
 
+    @Test
+    void suggestsNoDeclarationForAHostWithoutAPreviousConfiguration() {
+        var unknown = new Configs("", EDITED.to());
+        fleet.add(
+                0, TargetStatus.VERIFYING, unknown, SampledLogs.of(1, USUAL, WEB_WITHOUT_SEVERITY));
+
+        assertThat(run().pausing().getFirst().text())
+                .contains("lost their severity; declarations do not apply to a host");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "NO_SEVERITY, true, no_severity",

@@ -68,6 +68,15 @@ final class UndeclaredEffectsTest {
     }
 
     @Test
+    void aHostWithoutAPreviousConfigurationIsOfferedNoDeclaration() {
+        lab.canary(new Configs("", NEW_FILTER.to()), flow(100, 0), filtered(20, 0));
+
+        assertThat(lab.finding().text())
+                .contains("measured a factor of 0.2; declarations do not apply to a host")
+                .doesNotContain("matching declaration");
+    }
+
+    @Test
     void aFilterThatOnlyLaterHostsHaveDataForStopsThere() {
         assertThat(lab.canary(NEW_FILTER, flow(100, 0), filtered(100, 0))).isEqualTo("passed");
         assertThat(lab.laterWave(NEW_FILTER, flow(100, 0), filtered(80, 0)))
