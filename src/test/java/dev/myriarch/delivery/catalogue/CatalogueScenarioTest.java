@@ -56,7 +56,7 @@ final class CatalogueScenarioTest {
 
     /** {@code scripts/checks/backends} runs these against real backends. */
     private static final Set<String> WITH_A_REAL_BACKEND =
-            Set.of("victorialogs", "opensearch", "s3");
+            Set.of("victorialogs", "jaeger", "opensearch", "s3");
 
     /** {@code scripts/checks/kubernetes} runs these on a real kubelet and checks their data. */
     private static final Set<String> IN_A_CLUSTER =

@@ -195,7 +195,7 @@ title: Jaeger
 summary: Sends traces to the OTLP endpoint of Jaeger, over gRPC.
 keywords: [tracing, spans]
 signals: [traces]
-tested: validated
+tested: end-to-end
 needs:
   - Jaeger's OTLP receiver on an address that the hosts can reach, and a storage other than memory, which a restart of Jaeger empties.
   - With authentication, the whole Authorization header, such as "Bearer ...", in the variable <NAME>_AUTHORIZATION.
