@@ -60,10 +60,13 @@ public final class ErrorCause {
     }
 
     /**
-     * The status with which a backend rejected the request. Empty if it was unreachable or
-     * overloaded: one outage gives different hosts different errors.
+     * The status with which a backend rejected the request, or a fixed text for rejected documents.
+     * Empty if it was unreachable or overloaded: one outage gives different hosts different errors.
      */
     public static String rejection(String message) {
+        if (rejectsDocuments(message)) {
+            return ParserErrors.REJECTED_DOCUMENT;
+        }
         Matcher status = REJECTION.matcher(message);
         return status.find() ? status.group() : "";
     }
@@ -75,8 +78,16 @@ public final class ErrorCause {
 
     /** Whether the backend accepted the request, and rejected items in it. */
     public static boolean rejectsItems(String message) {
-        return message.startsWith(PARTIAL_SUCCESS)
-                || message.startsWith(ParserErrors.REJECTED_DOCUMENT);
+        return message.startsWith(PARTIAL_SUCCESS) || rejectsDocuments(message);
+    }
+
+    private static boolean rejectsDocuments(String message) {
+        return WRAPPER.matcher(message).replaceFirst("").startsWith(ParserErrors.REJECTED_DOCUMENT);
+    }
+
+    /** Whether the exporter counts the whole request as failed, also items that were stored. */
+    public static boolean failsRequest(String message) {
+        return WRAPPER.matcher(message).lookingAt();
     }
 
     /** Whether a text such as {@code otlp: 401 Unauthorized, …} quotes the cause of a rejection. */

@@ -26,12 +26,16 @@ public final class ParserErrors {
     private static final Pattern ERROR_TYPE = Pattern.compile("[a-z_]{0,100}");
 
     /**
-     * The start of a line that the OpenSearch exporter writes for each rejected document. The
-     * reason after it quotes keys and values, whatever the type of the error.
+     * What the OpenSearch exporter writes for each failed document, at the start of a line or after
+     * a prefix such as "no more retries left: ". The reason after it can quote the whole document,
+     * whatever the type of the error.
      */
     private static final Pattern BULK_ITEM_ERROR =
             Pattern.compile(
-                    "(?m)(?:^|(?<=Permanent error: ))\\{\"type\":\"([a-z_]{1,100}_exception)\",\"reason\":");
+                    "(?m)(?:^|(?<=[a-z]: ))\\{\"type\":\"([a-z_]{1,100}_exception)\",\"reason\":");
+
+    /** Other failed documents are sent again, as while an index refuses writes. */
+    private static final String REJECTED_BULK_ITEM = "Permanent error: {\"type\":";
 
     private static final int MAX_ERROR_TYPES = 4;
 
@@ -92,11 +96,11 @@ public final class ParserErrors {
             return new Entry(ErrorWords.keep(entry.message), ErrorWords.keep(entry.error));
         }
         String types = bulkErrorTypes(entry.error);
-        return new Entry(
-                entry.message,
-                types.isEmpty()
-                        ? keepResponseStatus(entry.error)
-                        : REJECTED_DOCUMENT + ": " + types);
+        if (types.isEmpty()) {
+            return new Entry(entry.message, keepResponseStatus(entry.error));
+        }
+        boolean isRejected = entry.error.contains(REJECTED_BULK_ITEM);
+        return new Entry(entry.message, isRejected ? REJECTED_DOCUMENT + ": " + types : types);
     }
 
     private static String bulkErrorTypes(String error) {

@@ -32,7 +32,8 @@ final class ParserErrorsTest {
             Exporting failed. Dropping data.|request to https://b.test/v1/logs responded with HTTP Status Code 400, Message=value INPUT failed to parse as number, Details=[]|request to https://b.test/v1/logs responded with HTTP Status Code 400, Message=value [removed] failed to parse as number, Details=[]
             Exporting failed. Dropping data.|not retryable error: Permanent error: Permanent error: {"type":"mapper_parsing_exception","reason":"failed to parse field [attributes.items] of type [long]. Preview of field's value: 'INPUT'"}|failed to index document: mapper_parsing_exception
             Exporting failed. Dropping data.|not retryable error: Permanent error: Permanent error: {"type":"illegal_argument_exception","reason":"mapper [attributes.INPUT] cannot be changed from type [long] to [text]"}|failed to index document: illegal_argument_exception
-            Exporting failed. Will retry the request after interval.|{"type":"cluster_block_exception","reason":"index [INPUT] blocked"}|failed to index document: cluster_block_exception
+            Exporting failed. Will retry the request after interval.|{"type":"cluster_block_exception","reason":"index [INPUT] blocked"}|cluster_block_exception
+            Exporting failed. Dropping data.|no more retries left: {"type":"unavailable_shards_exception","reason":"source[INPUT]"}|unavailable_shards_exception
             Partial success response|cannot parse "INPUT"|cannot parse [removed]
             failed to unmarshal message|expected value, error found in #1 byte of ...INPUT...|expected value, error found in [removed] byte of [removed]
             """;

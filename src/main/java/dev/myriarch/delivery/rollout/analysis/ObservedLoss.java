@@ -134,6 +134,18 @@ record ObservedLoss(
                 && !seen.after().hasDelivered(keys());
     }
 
+    /**
+     * A count of single items is a minimum: the collector samples its log, and one rejected
+     * document can hold several data points. A count of whole requests is a maximum.
+     */
+    private String rejectedBound() {
+        ComponentError error = seen.errors().get(key.component());
+        if (error != null && ErrorCause.failsRequest(error.message())) {
+            return "up to ";
+        }
+        return problem.share() < 1 ? "at least " : "";
+    }
+
     /** The loss as a failure, with a chart that starts at the share lost before the change. */
     Symptom symptom(double earlierShare) {
         var chart = new Symptom.Chart(metric(), 100 * earlierShare, 100 * problem.share(), 1);
@@ -150,9 +162,7 @@ record ObservedLoss(
             effect = items + " refused";
         } else if (ErrorCause.rejectsItems(error)) {
             code = FindingCode.ITEMS_REJECTED;
-            // The count is a minimum: the collector samples its log, and one rejected document can
-            // hold several data points.
-            effect = (problem.share() < 1 ? "at least " : "") + items + " rejected by the backend";
+            effect = rejectedBound() + items + " rejected by the backend";
         } else {
             code = FindingCode.EXPORTS_FAIL;
             isSilent =

@@ -37,6 +37,8 @@ final class RoundTest {
             exporters: {otlp_http: {timeout: 5s}}
             service: {pipelines: {logs: {receivers: [file_log], exporters: [otlp_http]}}}
             """;
+    private static final String OPENSEARCH_REJECTION =
+            "Exporting failed. Dropping data. failed to index document: mapper_parsing_exception";
     private static final Configs CHANGE = new Configs(PLAIN, PLAIN.replace("5s", "9s"));
     private static final IntFunction<FlowFigures> STEADY = losingFrom(Integer.MAX_VALUE);
 
@@ -163,7 +165,8 @@ final class RoundTest {
     @ValueSource(
             strings = {
                 "Partial success response: unknown tenant",
-                "failed to index document: security_exception"
+                "failed to index document: security_exception",
+                OPENSEARCH_REJECTION
             })
     void anOnlyBatchWhoseItemsAreRejectedFailsAlsoAtTheStart(String error) {
         IntFunction<FlowFigures> rare =
@@ -176,6 +179,24 @@ final class RoundTest {
 
         assertThat(findings(fleet.round(7, 0)))
                 .containsExactly("FAIL items_rejected:exporter:otlp_http:logs");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "failed to index document: mapper_parsing_exception, at least 40",
+        OPENSEARCH_REJECTION + ", up to 40"
+    })
+    void rejectedDocumentsFailTheHostAndTheTextSaysHowTheyAreCounted(String error, String share) {
+        IntFunction<FlowFigures> figures =
+                report -> report < 0 ? STEADY.apply(report) : flow(Map.of("file_log", 100), 60, 40);
+        fleet.add(0, VERIFYING, CHANGE, figures).error = Optional.of(error);
+
+        Analysis analysis = fleet.round(3, 0);
+
+        assertThat(findings(analysis))
+                .containsExactly("FAIL items_rejected:exporter:otlp_http:logs");
+        assertThat(analysis.findings().getFirst().text())
+                .contains("mapper_parsing_exception", share);
     }
 
     @Test

@@ -102,6 +102,7 @@ class OutageRuleTest {
         "backend.test:4317, connection refused, backend.test:4317",
         "https://backend.test, HTTP Status Code 401, ''",
         "https://backend.test, Partial success response, ''",
+        "https://backend.test, Exporting failed. Dropping data. failed to index document: a, ''",
         "https://backend.test, '', ''",
         "https://user:12/34@backend.test, timeout, endpoint #0d24",
         "https://s3cret.backend.test, timeout, endpoint #d9d5",

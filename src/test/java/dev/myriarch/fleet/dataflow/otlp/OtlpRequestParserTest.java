@@ -11,6 +11,7 @@ import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.Dropping;
 import dev.myriarch.fleet.dataflow.DroppingRule;
+import dev.myriarch.fleet.dataflow.ErrorCause;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.dataflow.FlowHistory;
@@ -268,6 +269,51 @@ class OtlpRequestParserTest {
         }
         assertThat(DroppingRule.next(Optional.empty(), history.samples()).orElseThrow().source())
                 .isEqualTo(records);
+    }
+
+    /**
+     * Exporter 0.146 in collector 0.149, with a mock of the bulk API. Each interval had a request
+     * of 60 records and one of 40, of which the mock rejected one.
+     */
+    @Test
+    void aDocumentThatOpenSearchRejectsFailsItsRequestAndTheAgentIsDropping() throws IOException {
+        ComponentSignal records =
+                new ComponentSignal(
+                        new ComponentRef(FlowComponentKind.EXPORTER, "opensearch/main"),
+                        FlowSignal.LOGS);
+        List<FlowSample> samples = samples("0.149-opensearch");
+
+        ComponentFigures logs = samples.getLast().figures().of(records);
+        assertThat(logs.failed() / (logs.failed() + logs.sent())).isBetween(0.3999, 0.4001);
+        Dropping dropping = DroppingRule.next(Optional.empty(), samples).orElseThrow();
+        assertThat(dropping.source()).isEqualTo(records);
+        assertThat(dropping.reason()).isEqualTo(Dropping.Reason.EXPORT_FAILED);
+    }
+
+    /** The same mock. Its reasons quoted an email address; at the shutdown it answered 503. */
+    @ParameterizedTest
+    @CsvSource({
+        "logs, failed to index document: mapper_parsing_exception, true",
+        "shutdown-logs, unavailable_shards_exception, false",
+        "unreachable-logs, flush: dial tcp, false"
+    })
+    void anErrorOfOpenSearchQuotesNoRecordAndIsARejectionOnlyIfNoRetryHelps(
+            String recording, String cause, boolean isRejection) throws IOException {
+        LogsReport logs =
+                (LogsReport)
+                        recorded("0.149-opensearch-" + recording, () -> new LogsReader(at(0)))
+                                .getFirst();
+
+        assertThat(logs.entries())
+                .extracting(CollectorLogEntry::message)
+                .noneMatch(each -> each.contains("jane@"))
+                .filteredOn(each -> each.startsWith("Exporting failed. Dropping data."))
+                .singleElement()
+                .satisfies(message -> {
+                    assertThat(ErrorCause.of(message)).startsWith(cause);
+                    assertThat(ErrorCause.isRejection(message)).isEqualTo(isRejection);
+                    assertThat(ErrorCause.rejection(message).isEmpty()).isNotEqualTo(isRejection);
+                });
     }
 
     @Test
