@@ -208,7 +208,9 @@ class BridgeScenarioTest {
             assertThat(generations(lab)).containsExactly(3, 2, 2);
 
             assertThat(lab.rollouts().act(waiting, "approve", "{\"wave\": 1}")).isEqualTo(200);
-            // After these restarts, the server takes about two minutes to start the targets.
+            // The canary sends no self-telemetry, so the analysis awaits it for the 140 seconds
+            // that
+            // agents have to return after a restart of the server.
             awaitRunning(lab, "second", 3);
             Value done = lab.rollouts().await("bridged", "completed");
             assertThat(lab.rollouts().targets(done).values()).hasSize(3).containsOnly("succeeded");

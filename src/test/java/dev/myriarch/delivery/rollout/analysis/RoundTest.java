@@ -16,6 +16,7 @@ import dev.myriarch.delivery.rollout.check.Measurement;
 import dev.myriarch.delivery.rollout.flow.TargetFlow;
 import dev.myriarch.fleet.dataflow.ComponentFigures;
 import dev.myriarch.fleet.dataflow.FlowFigures;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -197,6 +198,18 @@ final class RoundTest {
                 .containsExactly("FAIL items_rejected:exporter:otlp_http:logs");
         assertThat(analysis.findings().getFirst().text())
                 .contains("mapper_parsing_exception", share);
+    }
+
+    /** Such as the workload of a Bridge, which sends no reports. */
+    @Test
+    void aSilentCanaryHoldsTheNextWaveUntilTheGracePeriodAfterARestartOfTheServerEnds() {
+        fleet.add(0, SUCCEEDED, CHANGE, STEADY).silentFrom = 0;
+        fleet.add(1, PENDING, CHANGE, STEADY);
+        fleet.round(10, 0);
+        fleet.restartServer(Duration.ofSeconds(140));
+
+        assertThat(fleet.round(37, 1).release().allows(WrittenFleet.id(2), 1)).isFalse();
+        assertThat(fleet.round(38, 1).release().allows(WrittenFleet.id(2), 1)).isTrue();
     }
 
     @Test

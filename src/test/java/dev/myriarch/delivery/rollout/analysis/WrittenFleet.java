@@ -62,6 +62,7 @@ final class WrittenFleet implements AnalysisSource {
     private final Map<AgentId, Host> hosts = new LinkedHashMap<>();
     private final Analyzer analyzer = new Analyzer(this, false);
     private Analysis analysis = Analysis.begin(CHANGE.minus(Duration.ofHours(1)), List.of());
+    private ServerAvailability availability = ServerAvailability.uninterrupted(Duration.ZERO);
     private int reports;
     private int historiesRead;
     private Map<Integer, WaveFlow> waves = Map.of();
@@ -137,13 +138,7 @@ final class WrittenFleet implements AnalysisSource {
                         analysis.notChecked());
         RoundResult result =
                 analyzer.run(
-                        new RoundInput(
-                                settings,
-                                previous,
-                                wave,
-                                Instant.EPOCH,
-                                now,
-                                ServerAvailability.uninterrupted(Duration.ZERO)));
+                        new RoundInput(settings, previous, wave, Instant.EPOCH, now, availability));
         for (var each : result.targets()) {
             Host host = Objects.requireNonNull(hosts.get(each.agent()));
             host.outcome = Optional.of(each.verdict().outcome());
@@ -158,6 +153,13 @@ final class WrittenFleet implements AnalysisSource {
         waves = result.waves();
         analysis = result.analysis();
         return analysis;
+    }
+
+    /** At the report of the latest round. */
+    void restartServer(Duration reconnectGrace) {
+        availability =
+                new ServerAvailability(
+                        reconnectGrace, start(reports), Instant.EPOCH, Instant.EPOCH);
     }
 
     void acceptFindings() {
