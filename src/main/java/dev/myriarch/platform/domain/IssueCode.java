@@ -370,6 +370,15 @@ public enum IssueCode {
                 exporters: [prometheus_remote_write]
             """,
             "Add the processor deltatocumulative to the pipeline. The entry count-logs includes it."),
+    EXPORTER_DROPS_IN_OUTAGE(
+            Weight.INFO,
+            "An opensearch exporter drops what it sends while OpenSearch cannot be reached, whatever its queue and retry settings. Version 0.146 was tested, and no later one is known to retry.",
+            """
+            pipelines:
+              logs:
+                exporters: [opensearch]
+            """,
+            "Send data that must be complete to a second destination too, such as the entry s3."),
     SAMPLER_DROPS_LOGS(
             Weight.INFO,
             "A probabilistic_sampler gets log records without a trace ID, and drops all of them whatever its percentage.",

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.collector.HostReferences;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
@@ -10,11 +11,13 @@ import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.yaml.format.YamlListAppender;
+import dev.myriarch.platform.domain.IssueCode;
 import dev.myriarch.testing.TestRepository;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,10 +61,20 @@ final class CatalogueTest {
                                 AdditionPlanner.plan(one, request(second, name)).applyTo(one),
                                 "0.149.0");
 
-                assertThat(both.warnings()).as("%s, then %s", first.name(), name).isEmpty();
+                assertThat(both.warnings())
+                        .as("%s, then %s", first.name(), name)
+                        .map(Finding::code)
+                        .isEqualTo(remarks(first, second));
                 assertThat(both.layers()).containsAll(earlier).contains("b#" + name);
             }
         }
+    }
+
+    private static List<IssueCode> remarks(CatalogueEntry... entries) {
+        return Stream.of(entries)
+                .filter(entry -> entry.name().equals("opensearch"))
+                .map(_ -> IssueCode.EXPORTER_DROPS_IN_OUTAGE)
+                .toList();
     }
 
     /** Slow to render, so it meets sources and destinations only in the test of all entries. */

@@ -395,6 +395,24 @@ final class AddCommandTest {
     }
 
     @Test
+    void addsOpenSearchOnlyWithConsentToItsLossAndValidateKeepsSayingSo() throws IOException {
+        String endpoint = "--param=endpoint=https://opensearch.example.com:9200";
+        String original = Files.readString(file);
+
+        CommandRun refused = add("opensearch", endpoint);
+        assertThat(refused.exitCode()).isNotZero();
+        assertThat(refused.err()).contains("inOutage=lose-data");
+        assertThat(add("opensearch", endpoint, "--param=inOutage=wait").exitCode()).isNotZero();
+        assertThat(file).hasContent(original);
+
+        CommandRun added = add("opensearch", endpoint, "--param=inOutage=lose-data");
+        assertThat(added.exitCode()).as("%s", added.transcript()).isZero();
+        assertThat(added.out()).contains("Loses:");
+        assertThat(CommandRun.in(folder, "validate").transcript())
+                .contains("exporter_drops_in_outage");
+    }
+
+    @Test
     void typedValuesReachTheConfigurationUnchanged() throws IOException {
         Random random = Seeds.random();
         List<String> pieces =

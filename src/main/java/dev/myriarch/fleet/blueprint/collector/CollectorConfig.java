@@ -71,6 +71,7 @@ public final class CollectorConfig {
         check.findings.addAll(TraceSamplerCheck.check(tree));
         check.findings.addAll(TailSamplingCheck.check(tree));
         check.findings.addAll(DeltaMetricsCheck.check(tree));
+        check.findings.addAll(OutageLossCheck.check(tree));
         check.findings.addAll(SignalPathCheck.check(tree));
         check.findings.addAll(FileExcludeCheck.check(tree));
         check.checkReferences(tree);

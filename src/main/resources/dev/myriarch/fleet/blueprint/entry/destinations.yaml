@@ -458,6 +458,7 @@ loses:
   - Records with a masked map, in an index that knows the field as an object.
 parameters:
   - {name: endpoint, type: string, description: URL of OpenSearch., example: "https://opensearch.example.com:9200", pattern: '(https?://|\$\{)\S+'}
+  - {name: inOutage, type: string, syntax: literal, description: Confirms that logs are lost while OpenSearch is down. No setting of the exporter keeps them., example: lose-data, enum: [lose-data]}
   - {name: dataset, type: string, description: "The indexes are ss4o_logs-DATASET-NAMESPACE-yyyy.MM.dd.", default: default, pattern: '[a-z0-9][a-z0-9_.]*'}
   - {name: namespace, type: string, description: Second part of the indexes' names., default: namespace, pattern: '[a-z0-9][a-z0-9_.]*'}
   - {name: login, type: bool, description: Send an Authorization header., default: false}

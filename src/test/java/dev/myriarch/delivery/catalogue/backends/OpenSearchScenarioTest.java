@@ -32,7 +32,7 @@ final class OpenSearchScenarioTest {
     private OpenSearchNode node;
 
     private String entry() {
-        return "opensearch endpoint=" + node.url();
+        return "opensearch inOutage=lose-data endpoint=" + node.url();
     }
 
     @BeforeEach

@@ -151,6 +151,26 @@ final class DataLossRemarksTest {
         assertThat(remarks(config, IssueCode.TAIL_SAMPLING_ON_REPLICAS)).hasSize(count);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "opensearch, opensearch, 1",
+        "opensearch/main, opensearch/main, 1",
+        "opensearch, debug, 0",
+        "elasticsearch, elasticsearch, 0"
+    })
+    void openSearchExporterIsReportedWhenAPipelineUsesIt(String id, String used, int count) {
+        String config =
+                """
+                exporters: {%s: {sending_queue: {storage: file_storage}}, debug: {}}
+                service: {pipelines: {logs: {receivers: [otlp], exporters: [%s]}}}
+                """
+                        .formatted(id, used);
+
+        assertThat(remarks(config, IssueCode.EXPORTER_DROPS_IN_OUTAGE))
+                .hasSize(count)
+                .allMatch(each -> each.contains(id));
+    }
+
     private static List<String> remarks(String config, IssueCode code) {
         Optional<String> version = Optional.of("0.164.0");
         List<Finding> found =

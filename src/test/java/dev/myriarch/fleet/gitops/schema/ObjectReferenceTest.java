@@ -72,6 +72,7 @@ final class ObjectReferenceTest {
                     "sampler_drops_sampled_spans",
                     "tail_sampling_on_replicas",
                     "delta_to_remote_write",
+                    "exporter_drops_in_outage",
                     "sampler_drops_logs",
                     "retry_repeats_processor",
                     "endpoint_has_signal_path",
