@@ -9,12 +9,12 @@ import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Finds the masking that Git has, and that a pinned, rolled-back or held fleet lacks. It compares
@@ -34,7 +34,7 @@ public final class MissingMasking {
 
     private final FleetRenderer renderer;
     private final RenderedConfigs configs;
-    private final Map<Key, MaskingDiff> cache = new ConcurrentHashMap<>();
+    private final BoundedCache<Key, MaskingDiff> cache = BoundedCache.clearedWhenFull(MAX_CACHED);
 
     private record Key(String revision, String fleet, ConfigHash offered) {}
 
@@ -91,15 +91,7 @@ public final class MissingMasking {
 
     private MaskingDiff diff(FleetSource inGit, Agent agent, ConfigHash offered) {
         var key = new Key(inGit.revision().revision(), inGit.fleet().name(), offered);
-        MaskingDiff diff = cache.get(key);
-        if (diff == null) {
-            diff = compare(renderer.render(inGit, agent), offered);
-            if (cache.size() >= MAX_CACHED) {
-                cache.clear();
-            }
-            cache.put(key, diff);
-        }
-        return diff;
+        return cache.computeIfAbsent(key, _ -> compare(renderer.render(inGit, agent), offered));
     }
 
     private MaskingDiff compare(RenderResult inGit, ConfigHash offered) {

@@ -7,7 +7,7 @@ import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.GitRevert;
-import dev.myriarch.lib.base.BoundedMap;
+import dev.myriarch.lib.base.BoundedCache;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,7 +22,7 @@ public final class RevertedMasking {
     private static final int MAX_CACHED = 2_000;
 
     private final FleetRenderer renderer;
-    private final BoundedMap<Boolean> isUnchanged = new BoundedMap<>(MAX_CACHED);
+    private final BoundedCache<String, Boolean> isUnchanged = BoundedCache.lru(MAX_CACHED);
 
     public RevertedMasking(FleetRenderer renderer) {
         this.renderer = renderer;
@@ -56,12 +56,11 @@ public final class RevertedMasking {
             return false;
         }
         String key = before.hash().hex() + " " + after.hash().hex();
-        Boolean known = isUnchanged.get(key);
-        if (known == null) {
-            MaskingDiff diff = MaskingDiff.of(before, after);
-            known = diff.isComplete() && !diff.gainsOrAlters();
-            isUnchanged.put(key, known);
-        }
-        return known;
+        return isUnchanged.computeIfAbsent(
+                key,
+                _ -> {
+                    MaskingDiff diff = MaskingDiff.of(before, after);
+                    return diff.isComplete() && !diff.gainsOrAlters();
+                });
     }
 }

@@ -10,6 +10,7 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.FleetMatcher;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
+import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.SemanticVersion;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -54,7 +54,8 @@ public final class AssignmentService implements AgentAssigner {
     private final Stores stores;
     private final ComponentSets components;
     private final RecentHashes recent = new RecentHashes();
-    private final Set<ConfigHash> storedSteps = ConcurrentHashMap.newKeySet();
+    private final BoundedCache<ConfigHash, Boolean> storedSteps =
+            BoundedCache.clearedWhenFull(MAX_STORED_STEPS);
     private final Function<Fleet, Optional<SemanticVersion>> versions;
     private final EventBus bus;
     private final InstantSource clock;
@@ -303,7 +304,7 @@ public final class AssignmentService implements AgentAssigner {
         if (!decision.change().differsFrom(agent)) {
             // Release 0.6.0 stored no steps, and a narrower mask only pauses with them.
             decision.renderings().stream()
-                    .filter(each -> each.hasSteps() && !storedSteps.contains(each.hash()))
+                    .filter(each -> each.hasSteps() && storedSteps.get(each.hash()) == null)
                     .forEach(each -> put(each, now));
             return Optional.empty();
         }
@@ -322,10 +323,7 @@ public final class AssignmentService implements AgentAssigner {
             stores.configs().put(rendering, now);
             recent.add(rendering.hash(), now);
             if (rendering.hasSteps()) {
-                if (storedSteps.size() >= MAX_STORED_STEPS) {
-                    storedSteps.clear();
-                }
-                storedSteps.add(rendering.hash());
+                storedSteps.put(rendering.hash(), true);
             }
         }
     }

@@ -4,10 +4,9 @@ import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.agent.Reported;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
+import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.platform.domain.ConfigHash;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Component sets of agents; there are few, and none ever changes, so they are kept. Thread-safe.
@@ -16,7 +15,8 @@ final class ComponentSets {
     private static final int LIMIT = 512;
 
     private final AgentStore agents;
-    private final Map<ConfigHash, ComponentSet> known = new ConcurrentHashMap<>();
+    private final BoundedCache<ConfigHash, ComponentSet> known =
+            BoundedCache.clearedWhenFull(LIMIT);
 
     ComponentSets(AgentStore agents) {
         this.agents = agents;
@@ -33,12 +33,7 @@ final class ComponentSets {
             return Optional.of(cached);
         }
         Optional<ComponentSet> stored = agents.components(hash).map(ComponentSet::new);
-        stored.ifPresent(set -> {
-            if (known.size() >= LIMIT) {
-                known.clear();
-            }
-            known.put(hash, set);
-        });
+        stored.ifPresent(set -> known.put(hash, set));
         return stored;
     }
 }

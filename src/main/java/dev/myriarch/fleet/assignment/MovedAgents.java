@@ -5,6 +5,7 @@ import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.assignment.RevisionStore.ConfigOrigin;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
@@ -19,7 +20,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,7 +37,8 @@ public final class MovedAgents {
     private final RenderedConfigs configs;
 
     /** Caches the results, because the planner checks the same agents until the pin ends. */
-    private final Map<Question, Boolean> answers = new ConcurrentHashMap<>();
+    private final BoundedCache<Question, Boolean> answers =
+            BoundedCache.clearedWhenFull(MAX_CACHED);
 
     private record Question(UUID pin, AgentId agent, ConfigOrigin origin) {}
 
@@ -87,9 +88,6 @@ public final class MovedAgents {
                         held.add(agent);
                     }
                 });
-        if (answers.size() + open.size() > MAX_CACHED) {
-            answers.clear();
-        }
         renderer.load(List.copyOf(open.keySet()))
                 .forEach(agent -> {
                     Question question = Objects.requireNonNull(open.get(agent.id()));

@@ -1,6 +1,6 @@
 package dev.myriarch.fleet.refusal;
 
-import dev.myriarch.lib.base.BoundedMap;
+import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.platform.auth.token.BearerToken;
 import dev.myriarch.platform.auth.token.Tokens;
 import dev.myriarch.platform.domain.AgentId;
@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -28,11 +29,11 @@ public final class RefusalRecorder {
 
     private final InstantSource clock;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Map<String, Instant> recorded = new BoundedMap<>(MAX_REMEMBERED);
-    private final Map<String, Boolean> toIdentify = new BoundedMap<>(MAX_REMEMBERED);
+    private final BoundedCache<String, Instant> recorded = BoundedCache.lru(MAX_REMEMBERED);
+    private final BoundedCache<String, Boolean> toIdentify = BoundedCache.lru(MAX_REMEMBERED);
     private final Map<String, Integer> perClient = new HashMap<>();
     private final List<Attempt> attempts = new ArrayList<>();
-    private final Map<String, Claim> claims = new BoundedMap<>(MAX_PER_FLUSH);
+    private final BoundedCache<String, Claim> claims = BoundedCache.lru(MAX_PER_FLUSH);
 
     /** The hash of a refused credential, and the {@code ClientKey} of its peer. */
     public record Attempt(String hash, String client) {}
@@ -61,7 +62,9 @@ public final class RefusalRecorder {
         try {
             if (attempts.size() < MAX_PER_FLUSH
                     && perClient.getOrDefault(client, 0) < MAX_PER_CLIENT_AND_FLUSH
-                    && !recorded.getOrDefault(key, Instant.MIN).plus(REWRITE_AFTER).isAfter(now)) {
+                    && !Objects.requireNonNullElse(recorded.get(key), Instant.MIN)
+                            .plus(REWRITE_AFTER)
+                            .isAfter(now)) {
                 recorded.put(key, now);
                 perClient.merge(client, 1, Integer::sum);
                 attempts.add(new Attempt(hash, client));
@@ -75,7 +78,7 @@ public final class RefusalRecorder {
     public boolean takeClaimRequest(String hash) {
         lock.lock();
         try {
-            return toIdentify.remove(hash) != null;
+            return toIdentify.remove(hash);
         } finally {
             lock.unlock();
         }
@@ -84,7 +87,7 @@ public final class RefusalRecorder {
     public void claimed(String hash, Claim claim) {
         lock.lock();
         try {
-            claims.putIfAbsent(hash, claim);
+            claims.computeIfAbsent(hash, _ -> claim);
         } finally {
             lock.unlock();
         }
@@ -111,9 +114,8 @@ public final class RefusalRecorder {
         Instant now = clock.instant();
         lock.lock();
         try {
-            Batch batch = new Batch(List.copyOf(attempts), Map.copyOf(claims), now);
+            Batch batch = new Batch(List.copyOf(attempts), Map.copyOf(claims.drain()), now);
             attempts.clear();
-            claims.clear();
             perClient.clear();
             return batch;
         } finally {

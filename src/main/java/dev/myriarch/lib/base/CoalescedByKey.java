@@ -1,7 +1,5 @@
 package dev.myriarch.lib.base;
 
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -13,7 +11,7 @@ public final class CoalescedByKey<K, T> implements Function<K, T> {
     private static final int MOST = 1_000;
 
     private final Function<K, T> source;
-    private final Map<K, Coalesced<T>> byKey = new ConcurrentHashMap<>();
+    private final BoundedCache<K, Coalesced<T>> byKey = BoundedCache.clearedWhenFull(MOST);
 
     public CoalescedByKey(Function<K, T> source) {
         this.source = source;
@@ -24,10 +22,7 @@ public final class CoalescedByKey<K, T> implements Function<K, T> {
      */
     @Override
     public T apply(K key) {
-        if (byKey.size() >= MOST) {
-            // Waiting callers keep their computation; later callers share a new one.
-            byKey.clear();
-        }
+        // After an eviction, waiting callers keep their computation; later ones share a new one.
         return byKey.computeIfAbsent(key, each -> new Coalesced<>(() -> source.apply(each))).get();
     }
 }

@@ -18,7 +18,7 @@ public final class FailureLimiter {
     private final double perSecond;
     private final int burst;
     private final ReentrantLock lock = new ReentrantLock();
-    private final BoundedMap<TokenBucket> failures = new BoundedMap<>(MAX_CLIENTS);
+    private final BoundedCache<String, TokenBucket> failures = BoundedCache.lru(MAX_CLIENTS);
 
     public FailureLimiter(InstantSource clock, int perMinute) {
         this(clock, perMinute / 60.0, perMinute);

@@ -1,12 +1,11 @@
 package dev.myriarch.platform.auth;
 
-import dev.myriarch.lib.base.BoundedMap;
+import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.lib.base.PlatformThreadRunner;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -22,12 +21,11 @@ final class PasswordQueue {
 
     private final Semaphore places = new Semaphore(PLACES, true);
     private final Semaphore placesOfStrangers = new Semaphore(PLACES - 1, true);
-    private final ReentrantLock lock = new ReentrantLock();
-    private final BoundedMap<Boolean> known = new BoundedMap<>(MAX_CLIENTS);
+    private final BoundedCache<String, Boolean> known = BoundedCache.lru(MAX_CLIENTS);
 
     /** Whether the password matches; empty when the client waited for too long. */
     Optional<Boolean> compare(String client, BooleanSupplier comparison) {
-        if (isKnown(client)) {
+        if (known.get(client) != null) {
             return inTurn(places, comparison);
         }
         if (!enter(placesOfStrangers)) {
@@ -36,7 +34,7 @@ final class PasswordQueue {
         try {
             Optional<Boolean> matches = inTurn(places, comparison);
             if (matches.orElse(false)) {
-                remember(client);
+                known.put(client, true);
             }
             return matches;
         } finally {
@@ -61,24 +59,6 @@ final class PasswordQueue {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
-        }
-    }
-
-    private boolean isKnown(String client) {
-        lock.lock();
-        try {
-            return known.get(client) != null;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void remember(String client) {
-        lock.lock();
-        try {
-            known.put(client, true);
-        } finally {
-            lock.unlock();
         }
     }
 }

@@ -13,6 +13,7 @@ import dev.myriarch.fleet.agent.AgentWrite;
 import dev.myriarch.fleet.agent.ConfigProof;
 import dev.myriarch.fleet.agent.drift.EffectiveConfigComparator;
 import dev.myriarch.fleet.agent.drift.OfferedConfig;
+import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.domain.AgentId;
@@ -24,7 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * Compares the effective configuration with the offered configuration when an agent says that it
@@ -37,7 +38,8 @@ final class EffectiveConfigVerifier implements FailedConfigRecovery.Comparisons 
     private static final int LARGEST_OFFER = 32 << 10;
 
     /** Most agents of a fleet share one. */
-    private final Map<ConfigHash, Optional<OfferedConfig>> offers = new ConcurrentHashMap<>();
+    private final BoundedCache<ConfigHash, Optional<OfferedConfig>> offers =
+            BoundedCache.clearedWhenFull(MOST_OFFERS);
 
     private final OpampPorts.Inventory inventory;
     private final SecretRedactor redactor;
@@ -182,17 +184,11 @@ final class EffectiveConfigVerifier implements FailedConfigRecovery.Comparisons 
     }
 
     private Optional<OfferedConfig> read(ConfigHash hash, byte[] body) {
-        Optional<OfferedConfig> offer = offers.getOrDefault(hash, Optional.empty());
-        if (offer.isEmpty()) {
-            offer = OfferedConfig.of(new String(body, StandardCharsets.UTF_8), redactor);
-            if (offers.size() >= MOST_OFFERS) {
-                offers.clear();
-            }
-            if (body.length <= LARGEST_OFFER) {
-                offers.put(hash, offer);
-            }
-        }
-        return offer;
+        Function<ConfigHash, Optional<OfferedConfig>> parse =
+                _ -> OfferedConfig.of(new String(body, StandardCharsets.UTF_8), redactor);
+        return body.length <= LARGEST_OFFER
+                ? offers.computeIfAbsent(hash, parse)
+                : parse.apply(hash);
     }
 
     /** Heartbeats do not compare again; the next refresh of the session looks whether it is so. */

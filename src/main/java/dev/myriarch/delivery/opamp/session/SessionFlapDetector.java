@@ -1,13 +1,12 @@
 package dev.myriarch.delivery.opamp.session;
 
 import dev.myriarch.delivery.opamp.wire.AgentMessage;
+import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -40,9 +39,9 @@ final class SessionFlapDetector {
     private static final int MAX_AGENTS = 1000;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Map<AgentId, Deque<Displacement>> recent = new LinkedHashMap<>(16, 0.75f, true);
+    private final BoundedCache<AgentId, Deque<Displacement>> recent = BoundedCache.lru(MAX_AGENTS);
 
-    private final Map<AgentId, Deque<Instant>> setBack = new LinkedHashMap<>(16, 0.75f, true);
+    private final BoundedCache<AgentId, Deque<Instant>> setBack = BoundedCache.lru(MAX_AGENTS);
 
     private record Displacement(Instant at, boolean backward) {}
 
@@ -86,9 +85,6 @@ final class SessionFlapDetector {
             if (known.size() > POLLS_SET_BACK) {
                 known.removeFirst();
             }
-            if (setBack.size() > MAX_AGENTS) {
-                setBack.remove(setBack.keySet().iterator().next());
-            }
             return known.size() >= POLLS_SET_BACK;
         } finally {
             lock.unlock();
@@ -108,9 +104,6 @@ final class SessionFlapDetector {
             known.addLast(latest);
             if (known.size() > FLAP_THRESHOLD) {
                 known.removeFirst();
-            }
-            if (recent.size() > MAX_AGENTS) {
-                recent.remove(recent.keySet().iterator().next());
             }
             // The machine that counts lower is the younger one; the other may connect again.
             return latest.backward()

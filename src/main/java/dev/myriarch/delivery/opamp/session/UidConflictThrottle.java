@@ -1,10 +1,9 @@
 package dev.myriarch.delivery.opamp.session;
 
+import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -17,7 +16,7 @@ final class UidConflictThrottle {
     private static final int MAX_AGENTS = 1000;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Map<AgentId, Recent> recent = new LinkedHashMap<>(16, 0.75f, true);
+    private final BoundedCache<AgentId, Recent> recent = BoundedCache.lru(MAX_AGENTS);
 
     /**
      * @param told when it was an event last
@@ -47,7 +46,7 @@ final class UidConflictThrottle {
     Outcome add(AgentId id, Instant now) {
         lock.lock();
         try {
-            Recent last = recent.getOrDefault(id, new Recent(Instant.MIN, Instant.MIN, 0));
+            Recent last = recent.computeIfAbsent(id, _ -> new Recent(Instant.MIN, Instant.MIN, 0));
             boolean event = isOver(last.told(), QUIET, now);
             int claims = last.claims() + 1;
             boolean store = event || isOver(last.stored(), UNSTORED, now);
@@ -57,9 +56,6 @@ final class UidConflictThrottle {
                             event ? now : last.told(),
                             store ? now : last.stored(),
                             store ? 0 : claims));
-            if (recent.size() > MAX_AGENTS) {
-                recent.remove(recent.keySet().iterator().next());
-            }
             return new Outcome(store ? claims : 0, event);
         } finally {
             lock.unlock();

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.opamp.wire;
 import dev.myriarch.delivery.opamp.wire.AgentMessage.EffectiveConfigReport;
 import dev.myriarch.delivery.temporary.TemporaryConfig;
 import dev.myriarch.fleet.agent.drift.OversizedReport;
+import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.lib.base.Brand;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.proto.AgentConfigFile;
@@ -15,7 +16,6 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Reads and redacts the configurations that agents report. That is the most expensive part of a
@@ -38,7 +38,8 @@ final class EffectiveConfigs {
     private final SecretRedactor redactor;
     private final long maxBytes;
     private final LargeReportLimiter largeReports;
-    private final Map<AgentId, LastReport> lastReports = new ConcurrentHashMap<>();
+    private final BoundedCache<AgentId, LastReport> lastReports =
+            BoundedCache.clearedWhenFull(MOST_AGENTS);
 
     /**
      * @param digest of the report as it was sent
@@ -101,9 +102,6 @@ final class EffectiveConfigs {
         SecretRedactor.Redacted redacted = redacted(files);
         byte[] body = body(redacted);
         ConfigHash hash = ConfigHash.of(body);
-        if (lastReports.size() >= MOST_AGENTS) {
-            lastReports.clear();
-        }
         lastReports.put(agent, new LastReport(digest, secrets, hash));
         return Optional.of(
                 new EffectiveConfigReport(

@@ -5,6 +5,7 @@ import dev.myriarch.fleet.gitops.model.PromotedRevision;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.parse.RepositoryParser;
 import dev.myriarch.fleet.gitops.validate.SnapshotValidator;
+import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.names.HotfixId;
@@ -35,7 +36,8 @@ public final class HotfixComposer {
     private final InstantSource clock;
 
     /** The files of a revision never change, and the leader asks again in every pass. */
-    private final Map<HotfixSources, PromotionOutcome> outcomes = new ConcurrentHashMap<>();
+    private final BoundedCache<HotfixSources, PromotionOutcome> outcomes =
+            BoundedCache.clearedWhenFull(MAX_CACHED);
 
     /** So that a slow validation does not delay every pass of the leader. */
     private final Map<HotfixSources, Instant> timedOutUntil = new ConcurrentHashMap<>();
@@ -69,9 +71,6 @@ public final class HotfixComposer {
         }
         PromotionOutcome outcome =
                 compose(sources).map(each -> validate(sources, each)).orElse(NOT_KEPT);
-        if (outcomes.size() >= MAX_CACHED) {
-            outcomes.clear();
-        }
         outcomes.put(sources, outcome);
         return outcome;
     }

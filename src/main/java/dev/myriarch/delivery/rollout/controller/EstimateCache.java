@@ -9,13 +9,11 @@ import dev.myriarch.delivery.rollout.decision.BacklogRules;
 import dev.myriarch.delivery.rollout.decision.Estimate;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.RolloutViews;
+import dev.myriarch.lib.base.BoundedCache;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Computes and caches when rollouts will finish, so that the cost does not grow with the number of
@@ -29,8 +27,7 @@ public final class EstimateCache {
 
     private final RolloutViews views;
     private final RolloutStore rollouts;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Map<RolloutId, Known> known = new LinkedHashMap<>();
+    private final BoundedCache<RolloutId, Known> known = BoundedCache.lru(MAX_ENTRIES);
 
     /**
      * @param status the rollout cannot be in another one
@@ -95,7 +92,7 @@ public final class EstimateCache {
             // The end moves with the clock while nothing runs, and this needs no query.
             return Forecast.of(view, Forecast.anywhere(rollout), now);
         }
-        Optional<Known> before = find(rollout.id());
+        Optional<Known> before = Optional.ofNullable(known.get(rollout.id()));
         if (before.isPresent() && before.get().holds(rollout.state(), now)) {
             return before.get().estimate();
         }
@@ -106,33 +103,11 @@ public final class EstimateCache {
                         : Forecast.anywhere(rollout);
         Optional<Estimate> estimate = Forecast.of(view, waiting, now);
         if (isLive) {
-            put(
+            known.put(
                     rollout.id(),
                     new Known(
                             rollout.state().status(), rollout.state().updatedAt(), now, estimate));
         }
         return estimate;
-    }
-
-    private Optional<Known> find(RolloutId id) {
-        lock.lock();
-        try {
-            return Optional.ofNullable(known.get(id));
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void put(RolloutId id, Known estimate) {
-        lock.lock();
-        try {
-            known.remove(id);
-            known.put(id, estimate);
-            if (known.size() > MAX_ENTRIES) {
-                known.remove(known.keySet().iterator().next());
-            }
-        } finally {
-            lock.unlock();
-        }
     }
 }

@@ -14,7 +14,7 @@ import dev.myriarch.delivery.rollout.decision.TargetView;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.CurrentFlow;
 import dev.myriarch.fleet.dataflow.FlowStore;
-import dev.myriarch.lib.base.BoundedMap;
+import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Row;
 import dev.myriarch.platform.domain.AgentId;
@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -81,8 +80,7 @@ final class ExporterWaitsPg {
     private final Jdbc jdbc;
     private final FlowStore flows;
     private final Function<ConfigHash, Optional<byte[]>> configs;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final BoundedMap<Edits> edits = new BoundedMap<>(MAX_COMPARISONS);
+    private final BoundedCache<String, Edits> edits = BoundedCache.lru(MAX_COMPARISONS);
 
     ExporterWaitsPg(Jdbc jdbc, FlowStore flows, Function<ConfigHash, Optional<byte[]>> configs) {
         this.jdbc = jdbc;
@@ -299,24 +297,11 @@ final class ExporterWaitsPg {
         if (from.equals(to)) {
             return new Edits(Set.of(), Set.of());
         }
-        String key = from + " " + to;
-        lock.lock();
-        try {
-            Edits known = edits.get(key);
-            if (known != null) {
-                return known;
-            }
-        } finally {
-            lock.unlock();
-        }
-        QueueChange change = new Restart(from, to).change(configs);
-        var found = new Edits(change.editedExporters(), change.editedUrlPaths());
-        lock.lock();
-        try {
-            edits.put(key, found);
-        } finally {
-            lock.unlock();
-        }
-        return found;
+        return edits.computeIfAbsent(
+                from + " " + to,
+                _ -> {
+                    QueueChange change = new Restart(from, to).change(configs);
+                    return new Edits(change.editedExporters(), change.editedUrlPaths());
+                });
     }
 }

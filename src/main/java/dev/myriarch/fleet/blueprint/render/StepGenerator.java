@@ -12,6 +12,7 @@ import dev.myriarch.fleet.blueprint.entry.MaskTemplate;
 import dev.myriarch.fleet.blueprint.entry.ProcessingStep;
 import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.fleet.blueprint.entry.StepTemplate;
+import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.template.TemplateData;
 import dev.myriarch.lib.yaml.YamlException;
@@ -22,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -33,7 +33,7 @@ final class StepGenerator {
     private static final int MAX_CACHED = 128;
 
     /** Generating a mask costs more than the rest of a rendering, and most agents get the same. */
-    private final Map<Request, Value> cache = new ConcurrentHashMap<>();
+    private final BoundedCache<Request, Value> cache = BoundedCache.clearedWhenFull(MAX_CACHED);
 
     private record Request(
             Optional<Step.Use> use,
@@ -61,9 +61,6 @@ final class StepGenerator {
             Value settings =
                     generate(StepEntries.bundled().of(step).orElseThrow(), request, problems);
             if (problems.stream().noneMatch(Finding::isError)) {
-                if (cache.size() >= MAX_CACHED) {
-                    cache.clear();
-                }
                 cache.put(request, settings);
                 return Optional.of(settings);
             }

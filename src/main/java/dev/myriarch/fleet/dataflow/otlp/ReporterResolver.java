@@ -1,7 +1,7 @@
 package dev.myriarch.fleet.dataflow.otlp;
 
 import dev.myriarch.fleet.dataflow.ReporterDirectory;
-import dev.myriarch.lib.base.BoundedMap;
+import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.lib.base.FailureLog;
 import dev.myriarch.platform.domain.AgentId;
 import java.lang.System.Logger;
@@ -12,8 +12,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
 
 /**
  * Decides which agent a report is about, among those bound to its credential. Results are cached,
@@ -42,8 +40,7 @@ final class ReporterResolver {
     private final ReporterDirectory directory;
     private final InstantSource clock;
     private final FailureLog failures;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final BoundedMap<Cached> cache = new BoundedMap<>(MAX_CACHED);
+    private final BoundedCache<String, Cached> cache = BoundedCache.lru(MAX_CACHED);
 
     ReporterResolver(ReporterDirectory directory, InstantSource clock) {
         this.directory = directory;
@@ -60,14 +57,13 @@ final class ReporterResolver {
                         .toString();
         Instant now = clock.instant();
         Optional<Cached> cached =
-                locked(() -> Optional.ofNullable(cache.get(key)))
-                        .filter(each -> now.isBefore(each.until));
+                Optional.ofNullable(cache.get(key)).filter(each -> now.isBefore(each.until));
         if (cached.isPresent()) {
             return cached.get().resolution;
         }
         try {
             Cached found = lookUp(credential, instanceId, hostName, now);
-            var _ = locked(() -> Optional.ofNullable(cache.put(key, found)));
+            cache.put(key, found);
             return found.resolution;
         } catch (RuntimeException e) {
             failures.warn(
@@ -96,14 +92,5 @@ final class ReporterResolver {
         return matches.size() == 1
                 ? new Cached(new Resolution.Bound(matches.getFirst()), now.plus(BY_HOST_NAME_TTL))
                 : unbound;
-    }
-
-    private <T> T locked(Supplier<T> work) {
-        lock.lock();
-        try {
-            return work.get();
-        } finally {
-            lock.unlock();
-        }
     }
 }

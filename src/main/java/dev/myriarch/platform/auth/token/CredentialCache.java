@@ -1,6 +1,6 @@
 package dev.myriarch.platform.auth.token;
 
-import dev.myriarch.lib.base.BoundedMap;
+import dev.myriarch.lib.base.BoundedCache;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -25,8 +25,8 @@ public final class CredentialCache<V> {
     private final Limits limits;
     private final Function<String, Optional<V>> store;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Map<String, Entry<V>> known;
-    private final Map<String, Instant> unknownUntil;
+    private final BoundedCache<String, Entry<V>> known;
+    private final BoundedCache<String, Instant> unknownUntil;
     private final Map<String, CompletableFuture<Lookup<V>>> loading = new HashMap<>();
     private final LookupBudget budget;
     private long generation;
@@ -36,8 +36,8 @@ public final class CredentialCache<V> {
         this.clock = clock;
         this.limits = limits;
         this.store = store;
-        known = new BoundedMap<>(limits.maxKnown());
-        unknownUntil = new BoundedMap<>(limits.maxUnknown());
+        known = BoundedCache.lru(limits.maxKnown());
+        unknownUntil = BoundedCache.lru(limits.maxUnknown());
         budget = new LookupBudget(clock.instant());
     }
 
@@ -141,7 +141,7 @@ public final class CredentialCache<V> {
     public void introduce(String hash, V value) {
         lock.lock();
         try {
-            known.putIfAbsent(hash, new Entry<>(value, Instant.MIN));
+            known.computeIfAbsent(hash, _ -> new Entry<>(value, Instant.MIN));
         } finally {
             lock.unlock();
         }
@@ -151,7 +151,10 @@ public final class CredentialCache<V> {
     public void replace(String hash, V value) {
         lock.lock();
         try {
-            known.computeIfPresent(hash, (_, entry) -> new Entry<>(value, entry.until));
+            Entry<V> entry = known.get(hash);
+            if (entry != null) {
+                known.put(hash, new Entry<>(value, entry.until));
+            }
         } finally {
             lock.unlock();
         }
@@ -166,8 +169,8 @@ public final class CredentialCache<V> {
         try {
             generation++;
             loading.clear();
-            unknownUntil.clear();
-            known.replaceAll((_, entry) -> new Entry<>(entry.value, Instant.MIN));
+            unknownUntil.drain();
+            known.replaceAll(entry -> new Entry<>(entry.value, Instant.MIN));
         } finally {
             lock.unlock();
         }

@@ -1,6 +1,6 @@
 package dev.myriarch.platform.auth.token;
 
-import dev.myriarch.lib.base.BoundedMap;
+import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.lib.base.TokenBucket;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +19,7 @@ final class LookupBudget {
     private static final int MAX_CLIENTS = 10_000;
     private static final Duration SUSPICION = Duration.ofMinutes(1);
 
-    private final BoundedMap<Client> clients = new BoundedMap<>(MAX_CLIENTS);
+    private final BoundedCache<String, Client> clients = BoundedCache.lru(MAX_CLIENTS);
     private final TokenBucket open;
     private final TokenBucket kept;
 

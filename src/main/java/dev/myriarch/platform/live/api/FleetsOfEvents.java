@@ -1,11 +1,9 @@
 package dev.myriarch.platform.live.api;
 
+import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.platform.live.LiveEvent;
-import java.util.LinkedHashMap;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
@@ -17,9 +15,8 @@ final class FleetsOfEvents {
     private static final int MOST = 1_000;
 
     private final LiveHandlers.Fleets fleets;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final SequencedMap<String, CompletableFuture<Optional<String>>> known =
-            new LinkedHashMap<>();
+    private final BoundedCache<String, CompletableFuture<Optional<String>>> known =
+            BoundedCache.lru(MOST);
 
     FleetsOfEvents(LiveHandlers.Fleets fleets) {
         this.fleets = fleets;
@@ -40,44 +37,17 @@ final class FleetsOfEvents {
 
     private Optional<String> once(String event, Supplier<Optional<String>> look) {
         CompletableFuture<Optional<String>> mine = new CompletableFuture<>();
-        Optional<CompletableFuture<Optional<String>>> others = begin(event, mine);
-        if (others.isPresent()) {
-            return others.get().join();
+        CompletableFuture<Optional<String>> first = known.computeIfAbsent(event, _ -> mine);
+        if (first != mine) {
+            return first.join();
         }
         try {
             mine.complete(look.get());
         } catch (RuntimeException | Error e) {
             // A client that comes again asks for the same event.
-            forget(event);
+            known.remove(event);
             mine.completeExceptionally(e);
         }
         return mine.join();
-    }
-
-    /**
-     * The lookup that another thread has begun for this event; empty if this thread is the first.
-     */
-    private Optional<CompletableFuture<Optional<String>>> begin(
-            String event, CompletableFuture<Optional<String>> mine) {
-        lock.lock();
-        try {
-            Optional<CompletableFuture<Optional<String>>> others =
-                    Optional.ofNullable(known.putIfAbsent(event, mine));
-            if (known.size() > MOST) {
-                known.pollFirstEntry();
-            }
-            return others;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void forget(String event) {
-        lock.lock();
-        try {
-            known.remove(event);
-        } finally {
-            lock.unlock();
-        }
     }
 }
