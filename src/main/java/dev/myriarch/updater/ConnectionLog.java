@@ -1,5 +1,6 @@
 package dev.myriarch.updater;
 
+import dev.myriarch.lib.base.Ellipsis;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -55,7 +56,6 @@ final class ConnectionLog {
 
     /** One line of limited length: others may have written it. */
     static String printable(String text) {
-        String line = text.replaceAll("\\p{Cntrl}+", " ");
-        return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "…";
+        return Ellipsis.after(text.replaceAll("\\p{Cntrl}+", " "), LONGEST);
     }
 }

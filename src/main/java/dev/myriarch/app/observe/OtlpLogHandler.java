@@ -1,5 +1,6 @@
 package dev.myriarch.app.observe;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.LogContext;
 import dev.myriarch.lib.base.Span;
 import dev.myriarch.lib.base.Value;
@@ -59,7 +60,7 @@ public final class OtlpLogHandler extends Handler {
     }
 
     private static String bounded(String text) {
-        return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + " …" : text;
+        return text.length() > MAX_LENGTH ? Ellipsis.prefix(text, MAX_LENGTH) + " …" : text;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.executor;
 
 import dev.myriarch.fleet.gitops.model.Executor.Awx;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
@@ -96,14 +97,12 @@ final class AwxApi {
         String line =
                 SecretRedactor.withoutHashes()
                         .redactMessage(
-                                cut(text.replace(token.reveal(), "***"), MAX_REDACTED_LENGTH)
+                                Ellipsis.after(
+                                                text.replace(token.reveal(), "***"),
+                                                MAX_REDACTED_LENGTH)
                                         .replaceAll("\\e\\[[0-9;]*+m", ""))
                         .replaceAll("[\\s\\p{Cntrl}]+", " ");
-        return cut(line.strip(), MAX_QUOTE_LENGTH);
-    }
-
-    private static String cut(String text, int length) {
-        return text.length() <= length ? text : text.substring(0, length) + "…";
+        return Ellipsis.after(line.strip(), MAX_QUOTE_LENGTH);
     }
 
     static Optional<String> id(Map<String, Value> fields, String key) {

@@ -15,6 +15,7 @@ import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.fleet.gitops.model.CheckCondition;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Question;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.WaveCheck;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -172,7 +173,7 @@ public final class CheckCalls implements AutoCloseable {
                         .filter(CheckReply.Trouble.class::isInstance)
                         .orElse(reply),
                 before.flatMap(CheckCalls::number),
-                query.length() <= SHOWN ? query : query.substring(0, SHOWN - 1) + "…");
+                Ellipsis.atEnd(query, SHOWN));
     }
 
     /** Nothing is wrong with a Prometheus that finds nothing about nobody. */

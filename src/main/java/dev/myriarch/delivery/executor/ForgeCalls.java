@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.executor;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.json.JsonException;
@@ -231,7 +232,7 @@ final class ForgeCalls {
         for (String header : headers.get().values()) {
             plain = plain.replace(header.replaceFirst("^Bearer ", ""), "***");
         }
-        return plain.isEmpty() ? "" : ": " + plain.substring(0, Math.min(300, plain.length()));
+        return plain.isEmpty() ? "" : ": " + Ellipsis.prefix(plain, 300);
     }
 
     private String host() {

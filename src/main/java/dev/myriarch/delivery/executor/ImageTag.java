@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.executor;
 
 import dev.myriarch.fleet.gitops.model.Executor.ValueFormat;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.yaml.WrittenScalar;
 import dev.myriarch.lib.yaml.YamlException;
 import java.util.Optional;
@@ -77,7 +78,7 @@ record ImageTag(WrittenScalar scalar, String before, String version, String afte
     }
 
     private static String shown(String text) {
-        return text.substring(0, Math.min(80, text.length()));
+        return Ellipsis.prefix(text, 80);
     }
 
     /** Whether a version can be the tag of an image. */

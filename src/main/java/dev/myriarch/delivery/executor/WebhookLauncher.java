@@ -2,6 +2,7 @@ package dev.myriarch.delivery.executor;
 
 import dev.myriarch.delivery.rollout.decision.EngineEvent.Answer;
 import dev.myriarch.fleet.gitops.model.Executor.Webhook;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.WebhookSignature;
@@ -122,7 +123,7 @@ final class WebhookLauncher implements Launcher {
     private static String message(Map<String, Value> fields) {
         return Optional.of(ExecutorResponses.text(fields, "message"))
                 .filter(text -> !text.isBlank())
-                .map(text -> text.substring(0, Math.min(500, text.length())))
+                .map(text -> Ellipsis.prefix(text, 500))
                 .orElse("the receiver cannot update this host");
     }
 }

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.notify;
 
+import dev.myriarch.lib.base.Ellipsis;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -28,10 +29,10 @@ public record Notification(
 
     /** Texts come from others too, and receivers refuse long ones. */
     public Notification {
-        title = cut(title, LONGEST_TITLE);
-        summary = cut(summary, LONGEST_TEXT);
+        title = Ellipsis.atEnd(title, LONGEST_TITLE);
+        summary = Ellipsis.atEnd(summary, LONGEST_TEXT);
         Map<String, String> shown = new LinkedHashMap<>();
-        facts.forEach((name, value) -> shown.put(name, cut(value, LONGEST_FACT)));
+        facts.forEach((name, value) -> shown.put(name, Ellipsis.atEnd(value, LONGEST_FACT)));
         facts = Collections.unmodifiableMap(shown);
     }
 
@@ -47,9 +48,5 @@ public record Notification(
         redacted.replaceAll((_, value) -> redaction.apply(value));
         return new Notification(
                 event, key, redaction.apply(title), redaction.apply(summary), redacted, path, at);
-    }
-
-    private static String cut(String text, int length) {
-        return text.length() <= length ? text : text.substring(0, length - 1) + "…";
     }
 }

@@ -4,6 +4,7 @@ import dev.myriarch.fleet.agent.UpdateAttempt.Phase;
 import dev.myriarch.fleet.agent.UpdateAttempt.State;
 import dev.myriarch.fleet.agent.UpdateAttempt.Step;
 import dev.myriarch.lib.base.Brand;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Rfc3339;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.HostPackage;
@@ -83,11 +84,11 @@ public final class UpdateAttempts {
 
     private static String version(Value update, String child) {
         String text = component(update, child).map(tree -> text(tree, "status")).orElse("");
-        return cut(text.startsWith("v") ? text.substring(1) : text, MAX_VERSION);
+        return Ellipsis.prefix(text.startsWith("v") ? text.substring(1) : text, MAX_VERSION);
     }
 
     private static String error(Value tree) {
-        return cut(text(tree, "lastError"), MAX_ERROR);
+        return Ellipsis.prefix(text(tree, "lastError"), MAX_ERROR);
     }
 
     private static boolean isHealthy(Value tree) {
@@ -119,9 +120,5 @@ public final class UpdateAttempts {
         return tree instanceof Value.Mapping(Map<String, Value> entries)
                 ? Optional.ofNullable(entries.get(key))
                 : Optional.empty();
-    }
-
-    private static String cut(String text, int max) {
-        return text.length() <= max ? text : text.substring(0, max);
     }
 }

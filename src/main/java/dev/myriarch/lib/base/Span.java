@@ -162,9 +162,7 @@ public final class Span {
 
     /** Sets an attribute of the span, cutting off an overlong text. */
     public void put(String attribute, String text) {
-        put(
-                attribute,
-                Value.of(text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) : text));
+        put(attribute, Value.of(Ellipsis.prefix(text, LONGEST_TEXT)));
     }
 
     /** What the work is about. */

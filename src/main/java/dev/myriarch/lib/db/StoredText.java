@@ -19,7 +19,10 @@ public final class StoredText {
 
     private StoredText() {}
 
-    /** A text for a column that is sorted and counted: cut where it is too long. */
+    /**
+     * A text for a column that is sorted and counted: cut where it is too long. Rows are looked up
+     * by the result, so a split pair stays U+FFFD, as released versions stored it.
+     */
     public static String column(String text) {
         return of(text.length() <= MAX_COLUMN ? text : text.substring(0, MAX_COLUMN));
     }

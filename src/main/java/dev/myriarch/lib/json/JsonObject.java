@@ -1,5 +1,6 @@
 package dev.myriarch.lib.json;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
@@ -81,7 +82,7 @@ public final class JsonObject {
         Set<String> known = Set.of(keys);
         for (String key : entries.keySet()) {
             if (!known.contains(key)) {
-                String shown = key.length() <= 40 ? key : key.substring(0, 40) + "…";
+                String shown = Ellipsis.after(key, 40);
                 throw new MyriarchException(
                         place.shape,
                         "unknown field "

@@ -3,6 +3,7 @@ package dev.myriarch.lib.json;
 import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Value;
 import java.io.EOFException;
 import java.io.IOException;
@@ -190,7 +191,7 @@ final class JsonValueReader {
     }
 
     private static String shorten(String key) {
-        String shown = key.length() <= SHOWN_KEY_LENGTH ? key : key.substring(0, 40) + "…";
+        String shown = Ellipsis.after(key, SHOWN_KEY_LENGTH);
         StringBuilder out = new StringBuilder();
         shown.codePoints().forEach(c -> out.appendCodePoint(Character.isISOControl(c) ? '?' : c));
         return out.toString();

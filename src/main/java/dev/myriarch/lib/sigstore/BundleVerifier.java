@@ -1,5 +1,6 @@
 package dev.myriarch.lib.sigstore;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.lib.base.TextException;
 import dev.myriarch.lib.sigstore.BundleVerdict.Refused;
@@ -192,7 +193,7 @@ public final class BundleVerifier {
         return Optional.ofNullable(certificate.getSubjectAlternativeNames()).stream()
                 .flatMap(names -> names.stream().map(List::getLast).map(String::valueOf))
                 .findFirst()
-                .map(name -> name.length() > 300 ? name.substring(0, 300) + "…" : name)
+                .map(name -> Ellipsis.after(name, 300))
                 .orElse("nobody");
     }
 

@@ -1,5 +1,7 @@
 package dev.myriarch.lib.template;
 
+import dev.myriarch.lib.base.Ellipsis;
+
 /** Pieces of error messages that hold foreign text only in part. */
 final class Messages {
     private Messages() {}
@@ -14,13 +16,10 @@ final class Messages {
     /** At most {@code characters} characters of the text, on one line. */
     static String cut(String text, int characters) {
         StringBuilder shown = new StringBuilder();
-        int position = 0;
-        for (int count = 0; position < text.length() && count < characters; count++) {
-            int character = text.codePointAt(position);
-            position += Character.charCount(character);
-            shown.appendCodePoint(isShown(character) ? character : '?');
-        }
-        return position < text.length() ? shown.append('…').toString() : shown.toString();
+        Ellipsis.afterCodePoints(text, characters)
+                .codePoints()
+                .forEach(each -> shown.appendCodePoint(isShown(each) ? each : '?'));
+        return shown.toString();
     }
 
     private static boolean isShown(int character) {

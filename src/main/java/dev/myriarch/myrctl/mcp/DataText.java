@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.mcp;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import java.util.ArrayList;
@@ -128,9 +129,8 @@ final class DataText {
     }
 
     private static String cut(String text, int longest) {
-        return text.length() <= longest
-                ? text
-                : "%s… (%d more characters)"
-                        .formatted(text.substring(0, longest), text.length() - longest);
+        String shown = Ellipsis.prefix(text, longest);
+        int more = text.length() - shown.length();
+        return more == 0 ? text : "%s… (%d more characters)".formatted(shown, more);
     }
 }

@@ -5,6 +5,7 @@ import dev.myriarch.delivery.rollout.expectation.ChangeDraft;
 import dev.myriarch.delivery.rollout.expectation.DiffFactors;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.ChangeObject.Drop;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import java.util.Comparator;
@@ -177,8 +178,7 @@ public final class SampleDrops {
     }
 
     private static String printable(String name) {
-        return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH))
-                .replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
+        return Ellipsis.prefix(name, MAX_NAME_LENGTH).replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
     }
 
     public SampleDrops plus(SampleDrops other) {

@@ -1,5 +1,7 @@
 package dev.myriarch.platform.auth;
 
+import dev.myriarch.lib.base.Ellipsis;
+
 /**
  * Where a session is used from, as people recognize it.
  *
@@ -10,6 +12,6 @@ public record Browser(String address, String agent) {
     private static final int LONGEST_AGENT = 300;
 
     public Browser {
-        agent = agent.length() <= LONGEST_AGENT ? agent : agent.substring(0, LONGEST_AGENT);
+        agent = Ellipsis.prefix(agent, LONGEST_AGENT);
     }
 }

@@ -1,5 +1,6 @@
 package dev.myriarch.platform.domain;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Glob;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,9 +100,7 @@ public record Selector(Map<String, String> matchAttributes, List<Condition> matc
         if (value == null) {
             return " (the agent has no " + key + ")";
         }
-        return value.length() <= LONGEST
-                ? " (the agent has " + value + ")"
-                : " (the agent has %s…)".formatted(value.substring(0, LONGEST));
+        return " (the agent has " + Ellipsis.after(value, LONGEST) + ")";
     }
 
     /** Each condition as a phrase for people, in a stable order; none means every agent. */

@@ -2,6 +2,7 @@ package dev.myriarch.updater.host;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.updater.install.HostService.Identity;
 import java.io.IOException;
@@ -159,7 +160,7 @@ final class Preflight {
     }
 
     private static String printable(String text) {
-        String line = text.strip().lines().findFirst().orElse("").replaceAll("\\p{Cntrl}", "");
-        return line.length() > 100 ? line.substring(0, 100) + "…" : line;
+        return Ellipsis.after(
+                text.strip().lines().findFirst().orElse("").replaceAll("\\p{Cntrl}", ""), 100);
     }
 }

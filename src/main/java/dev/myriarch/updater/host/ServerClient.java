@@ -1,5 +1,6 @@
 package dev.myriarch.updater.host;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.http.tls.TlsContexts;
 import dev.myriarch.lib.http.tls.TlsFileException;
@@ -143,6 +144,6 @@ public final class ServerClient {
                 new String(response.body(), StandardCharsets.UTF_8)
                         .replaceAll("\\p{Cntrl}+", " ")
                         .strip();
-        return text.isEmpty() ? "" : ": " + text.substring(0, Math.min(text.length(), MAX_DETAIL));
+        return text.isEmpty() ? "" : ": " + Ellipsis.prefix(text, MAX_DETAIL);
     }
 }

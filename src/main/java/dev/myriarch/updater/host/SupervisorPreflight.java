@@ -1,5 +1,6 @@
 package dev.myriarch.updater.host;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
@@ -174,6 +175,6 @@ final class SupervisorPreflight {
         String text =
                 ((own.isEmpty() ? "it exited without an error" : own) + fromCollector)
                         .replaceAll("\\p{Cntrl}", " ");
-        return text.length() > MAX_REASON ? text.substring(0, MAX_REASON) + "…" : text;
+        return Ellipsis.after(text, MAX_REASON);
     }
 }

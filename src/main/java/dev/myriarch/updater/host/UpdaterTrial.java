@@ -1,5 +1,6 @@
 package dev.myriarch.updater.host;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.updater.host.UpdaterHandler.RunningUpdater;
 import dev.myriarch.updater.settings.UpdateRules;
 import java.io.BufferedReader;
@@ -69,7 +70,7 @@ public final class UpdaterTrial {
     private void read() {
         try (BufferedReader output = child.inputReader(StandardCharsets.UTF_8)) {
             for (String line = output.readLine(); line != null; line = output.readLine()) {
-                String text = line.substring(0, Math.min(line.length(), MAX_LINE));
+                String text = Ellipsis.prefix(line, MAX_LINE);
                 if (text.startsWith(ANSWER)) {
                     var _ = answers.offer(text.substring(ANSWER.length()));
                 } else {

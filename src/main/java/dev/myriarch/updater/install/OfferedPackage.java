@@ -1,5 +1,6 @@
 package dev.myriarch.updater.install;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.names.DistributionNames;
 import java.util.Map;
@@ -71,6 +72,6 @@ public record OfferedPackage(
      * was cut is not valid, so it is never installed.
      */
     public static String boundedVersion(String offered) {
-        return Progress.cut(offered, MAX_VERSION);
+        return Ellipsis.atEnd(offered, MAX_VERSION);
     }
 }

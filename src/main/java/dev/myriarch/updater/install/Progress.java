@@ -1,5 +1,6 @@
 package dev.myriarch.updater.install;
 
+import dev.myriarch.lib.base.Ellipsis;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -127,16 +128,7 @@ public record Progress(
         int space = text.lastIndexOf(' ', MAXIMUM_TEXT - 2);
         return text.length() > MAXIMUM_TEXT && space > 0
                 ? text.substring(0, space) + " …"
-                : cut(text, MAXIMUM_TEXT);
-    }
-
-    /** Never splits a surrogate pair, whose half could not be stored. */
-    static String cut(String text, int length) {
-        if (text.length() <= length) {
-            return text;
-        }
-        int end = Character.isLowSurrogate(text.charAt(length - 1)) ? length - 2 : length - 1;
-        return text.substring(0, end) + "…";
+                : Ellipsis.atEnd(text, MAXIMUM_TEXT);
     }
 
     /** The name of the outcome, or of the latest step. */

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.opamp.wire;
 
 import dev.myriarch.lib.base.Brand;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.GoFloat;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
@@ -144,14 +145,7 @@ public final class AttributeText {
 
     /** {@code text}, at most {@link #MAX_VALUE} characters. */
     public static String cut(String text) {
-        if (text.length() <= MAX_VALUE) {
-            return text;
-        }
-        int end = MAX_VALUE - 1;
-        if (Character.isHighSurrogate(text.charAt(end - 1))) {
-            end--;
-        }
-        return text.substring(0, end) + ELLIPSIS;
+        return Ellipsis.atEnd(text, MAX_VALUE);
     }
 
     static String of(AnyValue value) {

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.opamp.wire;
 
+import dev.myriarch.lib.base.Ellipsis;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +42,6 @@ public record KeptAttributes(Map<String, String> texts, List<String> cut, List<S
     }
 
     private static String shown(String key) {
-        return key.codePointCount(0, key.length()) <= SHOWN
-                ? key
-                : key.substring(0, key.offsetByCodePoints(0, SHOWN)) + "…";
+        return Ellipsis.afterCodePoints(key, SHOWN);
     }
 }

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.opamp.wire;
 
 import dev.myriarch.fleet.agent.PackageReport;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.proto.PackageStatus;
 import dev.myriarch.lib.proto.PackageStatuses;
 import dev.myriarch.lib.redaction.SecretRedactor;
@@ -49,8 +50,7 @@ final class PackageStates {
     }
 
     private static String version(String reported, SecretRedactor redactor) {
-        String text = AttributeText.redacted(reported, redactor);
-        return text.length() <= MAX_NAME ? text : text.substring(0, MAX_NAME);
+        return Ellipsis.prefix(AttributeText.redacted(reported, redactor), MAX_NAME);
     }
 
     /** Whole ones, so that a download is at most a hundred changes. */

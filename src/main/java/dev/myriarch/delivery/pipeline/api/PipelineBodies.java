@@ -5,6 +5,7 @@ import dev.myriarch.delivery.pipeline.PipelineGraph.Change;
 import dev.myriarch.delivery.pipeline.PipelineGraph.Component;
 import dev.myriarch.delivery.pipeline.PipelineGraph.Kind;
 import dev.myriarch.delivery.pipeline.PipelineGraph.Pipeline;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.http.rest.ApiResponse;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.gen.PipelineComponentDto;
@@ -86,8 +87,6 @@ public final class PipelineBodies {
     }
 
     private static String shortened(String name) {
-        return name.codePointCount(0, name.length()) <= MAX_NAME_LENGTH
-                ? name
-                : name.substring(0, name.offsetByCodePoints(0, MAX_NAME_LENGTH)) + "…";
+        return Ellipsis.afterCodePoints(name, MAX_NAME_LENGTH);
     }
 }

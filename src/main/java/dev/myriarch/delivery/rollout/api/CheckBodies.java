@@ -9,6 +9,7 @@ import dev.myriarch.delivery.rollout.decision.CheckTexts;
 import dev.myriarch.fleet.gitops.model.CheckCondition;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Question;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.WaveCheck;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.platform.gen.CheckSampleDto;
 import dev.myriarch.platform.gen.WaveCheckDto;
 import java.time.Instant;
@@ -74,7 +75,7 @@ final class CheckBodies {
     }
 
     private static String shown(String query) {
-        return query.length() <= 500 ? query : query.substring(0, 499) + "…";
+        return Ellipsis.atEnd(query, 500);
     }
 
     private static CheckSampleDto sample(CheckSample sample) {

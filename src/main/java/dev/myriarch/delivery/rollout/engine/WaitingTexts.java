@@ -18,6 +18,7 @@ import dev.myriarch.delivery.rollout.decision.Verdict.Hold;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.delivery.rollout.policy.Zones;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.SiteLimit;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.platform.domain.TimeZones;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -206,10 +207,7 @@ final class WaitingTexts {
 
     private static String unknownZone(TargetView view) {
         return "the host's time zone \"%s\" is not understood, so its maintenance window is unknown"
-                .formatted(
-                        timezone(view).length() > 64
-                                ? timezone(view).substring(0, 63) + "…"
-                                : timezone(view));
+                .formatted(Ellipsis.atEnd(timezone(view), 64));
     }
 
     private static String opens(DecisionContext context, TargetView view, Instant at) {

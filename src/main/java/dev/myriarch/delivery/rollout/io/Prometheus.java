@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.io;
 
 import dev.myriarch.delivery.rollout.CheckReply;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.PrometheusServer;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
@@ -202,7 +203,6 @@ public final class Prometheus {
         if (!(value instanceof Value.Text(String text))) {
             return "";
         }
-        String line = text.replaceAll("\\p{Cntrl}", " ").strip();
-        return line.length() <= MOST_WORDS ? line : line.substring(0, MOST_WORDS - 1) + "…";
+        return Ellipsis.atEnd(text.replaceAll("\\p{Cntrl}", " ").strip(), MOST_WORDS);
     }
 }

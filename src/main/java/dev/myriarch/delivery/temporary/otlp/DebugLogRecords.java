@@ -3,6 +3,7 @@ package dev.myriarch.delivery.temporary.otlp;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.myriarch.delivery.temporary.SampledRecord;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.proto.Otlp;
 import dev.myriarch.lib.redaction.SecretRedactor;
@@ -159,8 +160,6 @@ record DebugLogRecords(SecretRedactor redactor) {
     }
 
     private static String cut(String text) {
-        return text.length() <= MAX_TEXT_LENGTH
-                ? text
-                : text.substring(0, text.offsetByCodePoints(MAX_TEXT_LENGTH, -1)) + "…";
+        return Ellipsis.atEnd(text, MAX_TEXT_LENGTH);
     }
 }

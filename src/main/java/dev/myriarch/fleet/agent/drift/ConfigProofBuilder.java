@@ -3,6 +3,7 @@ package dev.myriarch.fleet.agent.drift;
 import dev.myriarch.fleet.agent.ConfigProof;
 import dev.myriarch.fleet.agent.ConfigProof.Difference;
 import dev.myriarch.fleet.agent.ConfigProof.Result;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -87,6 +88,6 @@ final class ConfigProofBuilder {
     }
 
     static String cut(String text) {
-        return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT - 1) + "…";
+        return Ellipsis.atEnd(text, MAX_TEXT);
     }
 }

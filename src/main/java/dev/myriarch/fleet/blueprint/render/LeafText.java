@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.blueprint.render;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.GoFloat;
 import dev.myriarch.lib.base.Value;
 import java.util.function.UnaryOperator;
@@ -29,7 +30,6 @@ final class LeafText {
     }
 
     private static String text(String shown) {
-        String clean = shown.replaceAll("\\p{Cntrl}", " ");
-        return clean.length() <= LENGTH ? clean : clean.substring(0, LENGTH) + "…";
+        return Ellipsis.after(shown.replaceAll("\\p{Cntrl}", " "), LENGTH);
     }
 }

@@ -4,6 +4,7 @@ import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.ParameterValue;
 import dev.myriarch.fleet.blueprint.collector.ComponentCoverage;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.List;
 import java.util.Map;
@@ -79,8 +80,7 @@ public sealed interface RenderResult {
 
         /** Paths hold keys of the author, which may be long or odd. */
         private static String shortened(String line) {
-            String clean = line.replaceAll("\\p{Cntrl}", "?");
-            return clean.length() <= MAX_LINE ? clean : clean.substring(0, MAX_LINE) + "…";
+            return Ellipsis.after(line.replaceAll("\\p{Cntrl}", "?"), MAX_LINE);
         }
     }
 }

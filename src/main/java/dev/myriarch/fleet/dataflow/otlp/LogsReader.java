@@ -10,6 +10,7 @@ import dev.myriarch.fleet.dataflow.FlowReport;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.dataflow.LogsReport;
 import dev.myriarch.fleet.dataflow.RejectedItems;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.proto.Otlp;
 import dev.myriarch.lib.redaction.ParserErrors;
 import java.io.IOException;
@@ -118,7 +119,7 @@ final class LogsReader implements ResourceReader {
     public void readScope(Otlp.ScopeRecords scope) throws IOException {
         Map<String, String> attributes =
                 OtlpDecoding.attributes(scope.getScope().getAttributesList(), SCOPE_ATTRIBUTES);
-        String id = ResourceReader.cut(attributes.getOrDefault(ID, ""), MAX_NAME_LENGTH);
+        String id = Ellipsis.prefix(attributes.getOrDefault(ID, ""), MAX_NAME_LENGTH);
         Optional<ComponentRef> component =
                 FlowComponentKind.parse(attributes.getOrDefault(KIND, "").toLowerCase(Locale.ROOT))
                         .filter(_ -> !id.isEmpty())
@@ -197,7 +198,7 @@ final class LogsReader implements ResourceReader {
         return Optional.of(
                 new Line(
                         severity >= ERROR,
-                        ResourceReader.cut(message, MAX_MESSAGE_LENGTH),
+                        cut(message),
                         record.getTimeUnixNano(),
                         rejectedBy(body, attributes, signal)));
     }
@@ -214,10 +215,7 @@ final class LogsReader implements ResourceReader {
 
     private static String message(String body, String statement, String error) {
         ParserErrors.Entry entry =
-                ParserErrors.withoutInput(
-                        new ParserErrors.Entry(
-                                ResourceReader.cut(body, MAX_MESSAGE_LENGTH),
-                                ResourceReader.cut(error, MAX_MESSAGE_LENGTH)));
+                ParserErrors.withoutInput(new ParserErrors.Entry(cut(body), cut(error)));
         String cause = statement.isEmpty() ? entry.error() : statement + ", " + entry.error();
         return cause.isEmpty() || body.isEmpty()
                 ? entry.message() + cause
@@ -234,5 +232,12 @@ final class LogsReader implements ResourceReader {
             }
         });
         return counts;
+    }
+
+    /**
+     * Exactly at the limit, even within a pair: {@link ReportIntake} detects a cut by its length.
+     */
+    private static String cut(String text) {
+        return text.substring(0, Math.min(text.length(), MAX_MESSAGE_LENGTH));
     }
 }

@@ -13,6 +13,7 @@ import dev.myriarch.fleet.dataflow.FlowReport;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.dataflow.MetricsReport;
 import dev.myriarch.fleet.dataflow.otlp.EncodedMetric.Point;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.proto.Otlp;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -176,7 +177,7 @@ final class MetricsReader implements ResourceReader {
                                             .getOrDefault(
                                                     kind.text(), scope.getOrDefault(SCOPE_ID, ""));
                             ComponentRef component =
-                                    new ComponentRef(kind, ResourceReader.cut(id, MAX_NAME_LENGTH));
+                                    new ComponentRef(kind, Ellipsis.prefix(id, MAX_NAME_LENGTH));
                             if (!id.isEmpty()
                                     && component.hasVolume()
                                     && point.value() >= 0
@@ -272,7 +273,7 @@ final class MetricsReader implements ResourceReader {
             return;
         }
         String id =
-                ResourceReader.cut(
+                Ellipsis.prefix(
                         point.attributes().getOrDefault(meaning.kind.text(), ""), MAX_NAME_LENGTH);
         Optional<FlowSignal> signal =
                 meaning.signal.or(() ->

@@ -3,6 +3,7 @@ package dev.myriarch.fleet.dataflow.otlp;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.myriarch.fleet.dataflow.FlowReport;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.proto.Otlp;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -65,10 +66,10 @@ final class OtlpRequestParser {
             reader.readScope(OtlpDecoding.parse(Otlp.ScopeRecords.parser(), scope));
         }
         String instanceId =
-                ResourceReader.cut(
+                Ellipsis.prefix(
                         attributes.getOrDefault(INSTANCE_ID, ""), ResourceReader.MAX_NAME_LENGTH);
         String hostName =
-                ResourceReader.cut(
+                Ellipsis.prefix(
                         attributes.getOrDefault(HOST_NAME, ""), ResourceReader.MAX_NAME_LENGTH);
         return reader.report(attributes.getOrDefault(VERSION, ""))
                 .map(report -> new Resource(instanceId, hostName, report));

@@ -165,7 +165,7 @@ public final class ReportIntake {
         boolean wasCut = entry.message().length() >= LogsReader.MAX_MESSAGE_LENGTH;
         String shortened =
                 wasCut
-                        ? ResourceReader.cut(message, MAX_MESSAGE_LENGTH - 1) + "…"
+                        ? Ellipsis.prefix(message, MAX_MESSAGE_LENGTH - 1) + "…"
                         : Ellipsis.inMiddle(message, MAX_MESSAGE_LENGTH);
         return new CollectorLogEntry(
                 entry.firstAt(),

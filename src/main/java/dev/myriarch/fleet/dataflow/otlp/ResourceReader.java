@@ -19,8 +19,4 @@ interface ResourceReader {
      * @param version the resource's {@code service.version}
      */
     Optional<FlowReport> report(String version);
-
-    static String cut(String text, int length) {
-        return text.length() <= length ? text : text.substring(0, length);
-    }
 }

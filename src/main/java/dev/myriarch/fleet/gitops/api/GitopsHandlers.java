@@ -10,6 +10,7 @@ import dev.myriarch.fleet.gitops.model.VisibleObjects;
 import dev.myriarch.fleet.gitops.sync.AgentMoves;
 import dev.myriarch.fleet.gitops.sync.GitopsStatus;
 import dev.myriarch.fleet.gitops.sync.GitopsStore;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Transactions;
@@ -220,10 +221,7 @@ public final class GitopsHandlers {
         requireSyncs();
         String revision = GitOpsConfirmationDto.read(request.json()).revision();
         Value.Mapping details =
-                Value.ofTexts(
-                        Map.of(
-                                "revision",
-                                revision.substring(0, Math.min(LONGEST, revision.length()))));
+                Value.ofTexts(Map.of("revision", Ellipsis.prefix(revision, LONGEST)));
         boolean confirmed =
                 transactions.run(stores -> {
                     boolean waited = stores.gitops().confirm(revision, clock.instant());

@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.gitops.git;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.outbound.OutboundException;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,7 +68,7 @@ final class GitErrorMessages {
 
     /** One short line: part of it may come from the Git server. */
     private static String clean(Throwable failure) {
-        String text = String.valueOf(failure.getMessage()).replaceAll("\\p{Cntrl}+", " ");
-        return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…";
+        return Ellipsis.after(
+                String.valueOf(failure.getMessage()).replaceAll("\\p{Cntrl}+", " "), MAX_LENGTH);
     }
 }

@@ -4,6 +4,7 @@ import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.sync.RepositorySource.Fetch;
+import dev.myriarch.lib.base.Ellipsis;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -143,8 +144,7 @@ public final class GitRevisions {
     }
 
     private static String shown(String text) {
-        String clean = text.replaceAll("\\p{Cntrl}", "?");
-        return clean.length() <= ERROR_LENGTH ? clean : clean.substring(0, ERROR_LENGTH) + "…";
+        return Ellipsis.after(text.replaceAll("\\p{Cntrl}", "?"), ERROR_LENGTH);
     }
 
     private CommitFiles files(byte[] listing, String prefix) {

@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.gitops.model;
 
+import dev.myriarch.lib.base.Ellipsis;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,7 +32,7 @@ public record Commit(
         Objects.requireNonNull(author, "author");
         Objects.requireNonNull(authorEmails, "authorEmails");
         Objects.requireNonNull(time, "time");
-        message = message.substring(0, Math.min(LONGEST_MESSAGE, message.length()));
+        message = Ellipsis.prefix(message, LONGEST_MESSAGE);
     }
 
     /** The first line of the message. */

@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.gitops.model;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Glob;
 import dev.myriarch.platform.domain.Selector;
 import java.util.Arrays;
@@ -204,10 +205,7 @@ final class ReportedSpellings {
 
     /** Long enough for an FQDN. */
     private static String quote(String text) {
-        String shown =
-                text.codePointCount(0, text.length()) <= MAX_QUOTED
-                        ? text
-                        : text.substring(0, text.offsetByCodePoints(0, MAX_QUOTED)) + "…";
+        String shown = Ellipsis.afterCodePoints(text, MAX_QUOTED);
         return '"' + shown.replaceAll("[\\p{Cntrl}\\p{Cf}]", "?") + '"';
     }
 }

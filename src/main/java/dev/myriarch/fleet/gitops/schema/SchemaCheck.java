@@ -7,6 +7,7 @@ import dev.myriarch.fleet.gitops.model.TextForm;
 import dev.myriarch.fleet.gitops.schema.FieldType.Field;
 import dev.myriarch.fleet.gitops.schema.FieldType.KeyForm;
 import dev.myriarch.fleet.gitops.schema.FieldType.ObjectType;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.Nearest;
 import dev.myriarch.lib.base.Value;
@@ -217,7 +218,7 @@ public final class SchemaCheck {
     /** At most 40 characters of what the author wrote. */
     public static String shown(String text) {
         String clean = text.replaceAll("\\p{Cntrl}", "?");
-        return '"' + (clean.length() <= 40 ? clean : clean.substring(0, 39) + "…") + '"';
+        return '"' + Ellipsis.atEnd(clean, 40) + '"';
     }
 
     /** Quotes alone do not help a number that also has the wrong form, such as 0.161 or 22.00. */

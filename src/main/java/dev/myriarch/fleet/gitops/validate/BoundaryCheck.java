@@ -22,6 +22,7 @@ import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.model.TimeBudget;
 import dev.myriarch.fleet.gitops.parse.RepositoryParser;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Glob;
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.Nearest;
@@ -313,9 +314,6 @@ final class BoundaryCheck {
 
     /** Shortened, because a boundary can list thousands of hosts. */
     static String conditions(Boundary boundary) {
-        String words = String.join(" and ", boundary.agents().words());
-        return words.codePointCount(0, words.length()) <= 200
-                ? words
-                : words.substring(0, words.offsetByCodePoints(0, 200)) + "…";
+        return Ellipsis.afterCodePoints(String.join(" and ", boundary.agents().words()), 200);
     }
 }

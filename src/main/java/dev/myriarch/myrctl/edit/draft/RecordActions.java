@@ -2,6 +2,7 @@ package dev.myriarch.myrctl.edit.draft;
 
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.blueprint.entry.RecordField;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.otlp.OtlpRecords;
 import java.util.ArrayList;
@@ -237,7 +238,7 @@ public final class RecordActions {
 
     /** A request or message, or else the longest part without numbers and addresses, which vary. */
     private static Optional<String> typicalText(String line) {
-        String start = line.substring(0, Math.min(line.length(), MAX_SEARCHED));
+        String start = Ellipsis.prefix(line, MAX_SEARCHED);
         return Stream.concat(
                         KIND_TEXTS.stream()
                                 .flatMap(each -> each.matcher(start).results().limit(1))

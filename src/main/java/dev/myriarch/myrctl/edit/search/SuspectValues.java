@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.edit.search;
 
 import dev.myriarch.delivery.catalogue.SensitiveValues;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.json.JsonException;
@@ -239,7 +240,7 @@ public final class SuspectValues {
                 (isAtStart
                                 ? position.name() + ": "
                                 : find.start() > EXCERPT_CONTEXT ? "…" + before : before)
-                        + value.substring(0, Math.min(EXCERPT_OF_VALUE, value.length() / 2))
+                        + Ellipsis.prefix(value, Math.min(EXCERPT_OF_VALUE, value.length() / 2))
                         + "…",
                 new TreeSet<>(),
                 new BitSet());

@@ -1,5 +1,6 @@
 package dev.myriarch.platform.audit.api;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.FailureLimiter;
 import dev.myriarch.lib.base.MyriarchException;
@@ -160,6 +161,6 @@ public final class AuditFilter implements ApiFilter {
     }
 
     private static String cut(String text) {
-        return text.length() <= LONGEST ? text : text.substring(0, LONGEST);
+        return Ellipsis.prefix(text, LONGEST);
     }
 }

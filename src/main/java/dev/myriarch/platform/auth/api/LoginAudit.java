@@ -1,5 +1,6 @@
 package dev.myriarch.platform.auth.api;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.FailureLimiter;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.http.net.ClientKey;
@@ -56,11 +57,7 @@ final class LoginAudit {
         }
         Map<String, String> details = details(method, request);
         if (!reason.isEmpty()) {
-            details.put(
-                    "reason",
-                    reason.length() <= LONGEST_REASON
-                            ? reason
-                            : reason.substring(0, LONGEST_REASON));
+            details.put("reason", Ellipsis.prefix(reason, LONGEST_REASON));
         }
         log.record(
                 AuditAction.LOGIN.event(

@@ -1,5 +1,6 @@
 package dev.myriarch.platform.auth.oidc;
 
+import dev.myriarch.lib.base.Ellipsis;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,7 @@ record ProviderMetadata(
         if (!named.equals(issuer.toString())) {
             throw OidcException.refused(
                     "the provider calls itself %s: if that is right, set auth.oidc.issuerUrl to it"
-                            .formatted(named.length() <= 200 ? named : named.substring(0, 200)));
+                            .formatted(Ellipsis.prefix(named, 200)));
         }
         List<String> proofs = fields.texts("token_endpoint_auth_methods_supported");
         return new ProviderMetadata(

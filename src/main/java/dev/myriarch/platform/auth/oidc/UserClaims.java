@@ -1,5 +1,6 @@
 package dev.myriarch.platform.auth.oidc;
 
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Value;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,7 @@ record UserClaims(List<ProviderJson> sources, OidcSettings.Claims names) {
         return new ProvedUser(
                 issuer,
                 subject(),
-                name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH)),
+                Ellipsis.prefix(name, MAX_NAME_LENGTH),
                 email,
                 Set.copyOf(
                         groupSource()
