@@ -87,7 +87,7 @@ public final class RefusalRecorder {
     public void claimed(String hash, Claim claim) {
         lock.lock();
         try {
-            claims.computeIfAbsent(hash, _ -> claim);
+            claims.putIfAbsent(hash, claim);
         } finally {
             lock.unlock();
         }

@@ -3,6 +3,7 @@ package dev.myriarch.lib.base;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -51,9 +52,13 @@ public final class BoundedCache<K, V> {
             return known;
         }
         V computed = compute.apply(key);
+        return Objects.requireNonNullElse(putIfAbsent(key, computed), computed);
+    }
+
+    /** Returns the value that the key already has, or null. */
+    public @Nullable V putIfAbsent(K key, V value) {
         makeRoom(key);
-        V first = entries.putIfAbsent(key, computed);
-        return first == null ? computed : first;
+        return entries.putIfAbsent(key, value);
     }
 
     public void put(K key, V value) {

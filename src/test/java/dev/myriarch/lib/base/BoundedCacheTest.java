@@ -50,7 +50,7 @@ class BoundedCacheTest {
                         model.put(key, value);
                     }
                 }
-                byLastUse.remove(key);
+                byLastUse.removeIf(key::equals);
                 byLastUse.add(key);
                 byLastUse.retainAll(model.keySet());
                 if (model.size() > limit) {

@@ -141,7 +141,7 @@ public final class CredentialCache<V> {
     public void introduce(String hash, V value) {
         lock.lock();
         try {
-            known.computeIfAbsent(hash, _ -> new Entry<>(value, Instant.MIN));
+            known.putIfAbsent(hash, new Entry<>(value, Instant.MIN));
         } finally {
             lock.unlock();
         }

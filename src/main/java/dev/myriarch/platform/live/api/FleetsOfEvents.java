@@ -37,8 +37,8 @@ final class FleetsOfEvents {
 
     private Optional<String> once(String event, Supplier<Optional<String>> look) {
         CompletableFuture<Optional<String>> mine = new CompletableFuture<>();
-        CompletableFuture<Optional<String>> first = known.computeIfAbsent(event, _ -> mine);
-        if (first != mine) {
+        CompletableFuture<Optional<String>> first = known.putIfAbsent(event, mine);
+        if (first != null) {
             return first.join();
         }
         try {
