@@ -30,6 +30,7 @@ final class RecordSource {
         constructor();
         reader();
         writer();
+        builder();
         text.append("}\n");
         StringBuilder file = new StringBuilder();
         file.append("// Generated from api/openapi.yaml; changes are lost.\n");
@@ -243,6 +244,14 @@ final class RecordSource {
                     .append(property.required() ? ");\n" : "));\n");
         }
         text.append("        return new Value.Mapping(entries);\n    }\n");
+    }
+
+    private void builder() {
+        List<BuilderSource.Field> fields =
+                schema.properties().stream()
+                        .map(each -> new BuilderSource.Field(each.name(), declared(each)))
+                        .toList();
+        text.append(BuilderSource.of(className(schema.name()), fields));
     }
 
     private static String encoded(ApiModel.Type type, String variable) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -125,6 +127,93 @@ final class GeneratorTest {
                 .isEqualTo(
                         "schema Sample, property class: cannot be a record component in Java;"
                                 + " choose another name");
+    }
+
+    @Test
+    void onlyRecordsWithMoreThanFiveFieldsHaveABuilder(@TempDir Path output) throws Exception {
+        assertThat(generateRow(output, "a", "b", "c", "d", "e"))
+                .content()
+                .doesNotContain("Builder");
+        assertThat(generateRow(output, "a", "b", "c", "d", "e", "f"))
+                .content()
+                .contains("withA(Optional<String> a)");
+    }
+
+    @Test
+    void builderPutsEachValueIntoTheFieldThatItNames(@TempDir Path output) throws Exception {
+        generateRow(output, "a", "b", "c", "d", "e", "f");
+
+        assertThat(compileCaller(output, "b", "c", "d", "e", "f")).isEmpty();
+
+        try (var loader = new URLClassLoader(new URL[] {output.toUri().toURL()})) {
+            assertThat(loader.loadClass("Caller").getMethod("build").invoke(null))
+                    .hasToString(
+                            "RowDto[a=Optional[a], b=Optional[b], c=Optional[c], d=Optional[d],"
+                                    + " e=Optional[e], f=Optional[f]]");
+        }
+    }
+
+    /** A caller that lacks a field is also what adding that field to the document leaves. */
+    @Test
+    void missingSwappedOrRepeatedFieldDoesNotCompile(@TempDir Path output) throws Exception {
+        generateRow(output, "a", "b", "c", "d", "e", "f");
+
+        for (String fields : List.of("c d e f", "b c d f", "b d c e f", "b c c e f", "f")) {
+            assertThat(compileCaller(output, fields.split(" ")))
+                    .as(fields)
+                    .contains("Caller.java", "FieldOutOfOrder");
+        }
+        assertThat(compileCaller(output, "b", "c", "d", "e")).contains("Caller.java", "Builder<");
+    }
+
+    /** Returns the source of {@code RowDto}, whose fields are optional texts. */
+    private Path generateRow(Path output, String... fields) throws Exception {
+        StringBuilder yaml = new StringBuilder(Files.readString(GOLDEN.resolve("openapi.yaml")));
+        yaml.append("    Row:\n      type: object\n      properties:\n");
+        for (String field : fields) {
+            yaml.append("        ").append(field).append(": {type: string}\n");
+        }
+        generate(Files.writeString(output.resolve("openapi.yaml"), yaml), output);
+        return output.resolve(PACKAGE).resolve("RowDto.java");
+    }
+
+    /**
+     * Compiles a caller that sets {@code a} and these fields to their names; returns the errors.
+     */
+    private static String compileCaller(Path output, String... fields) throws IOException {
+        StringBuilder calls = new StringBuilder();
+        for (String field : fields) {
+            calls.append(".%1$s(Optional.of(\"%1$s\"))".formatted(field));
+        }
+        Path caller =
+                Files.writeString(
+                        output.resolve("Caller.java"),
+                        """
+                        import dev.myriarch.platform.gen.RowDto;
+                        import java.util.Optional;
+
+                        public class Caller {
+                            public static RowDto build() {
+                                return RowDto.withA(Optional.of("a"))%s;
+                            }
+                        }
+                        """
+                                .formatted(calls));
+        StringWriter errors = new StringWriter();
+        PrintWriter writer = new PrintWriter(errors, true);
+        ToolProvider.findFirst("javac")
+                .orElseThrow()
+                .run(
+                        writer,
+                        writer,
+                        "-proc:none",
+                        "-d",
+                        output.toString(),
+                        "-cp",
+                        System.getProperty("java.class.path", ""),
+                        output.resolve(PACKAGE).resolve("RowDto.java").toString(),
+                        caller.toString());
+        return errors.toString();
     }
 
     private org.assertj.core.api.AbstractStringAssert<?> refused(Path directory, String yaml)
