@@ -214,6 +214,34 @@ class ArchitectureTest {
         assertThat(found).isEqualTo(makers);
     }
 
+    /** A constructor accepts swapped arguments of one type; the builder names each. */
+    @Test
+    void apiRecordsWithABuilderAreBuiltByName() {
+        String generated = PackageTable.ROOT + ".platform.gen";
+        Set<String> constructors =
+                CLASSES.stream()
+                        .filter(type -> type.packageName().equals(generated))
+                        .map(CompiledClass::name)
+                        .filter(name -> name.endsWith("Dto$Builder"))
+                        .map(name -> name.replace("$Builder", ".<init>"))
+                        .collect(Collectors.toSet());
+        Set<String> violations = new TreeSet<>();
+        for (CompiledClass type : CLASSES) {
+            if (type.packageName().equals(generated)) {
+                continue;
+            }
+            for (String call : type.accesses()) {
+                if (constructors.contains(call)) {
+                    violations.add(type.name() + " calls " + call);
+                }
+            }
+        }
+        assertThat(constructors).contains(generated + ".RolloutDto.<init>");
+        assertThat(violations)
+                .as("use the builder, which starts with the first field: RolloutDto.withId(id)")
+                .isEmpty();
+    }
+
     /** A second answer to "which version" would sooner or later be another one. */
     @Test
     void onlyTheResolverPutsGitAndTheChoiceOfAVersionTogether() {

@@ -82,14 +82,15 @@ public final class EvidenceCapability implements Capability {
         Artifact.Key key = artifact.key();
         return artifact.state() instanceof Artifact.State.Ready ready
                 ? Stream.of(
-                        new EvidenceArtifactDto(
-                                key.distribution(),
-                                key.version().toString(),
-                                key.os(),
-                                key.arch(),
-                                ready.sha256(),
-                                Optional.of(ready.signer())
-                                        .filter(signer -> ready.verified() && !signer.isEmpty())))
+                        EvidenceArtifactDto.withDistribution(key.distribution())
+                                .version(key.version().toString())
+                                .os(key.os())
+                                .arch(key.arch())
+                                .sha256(ready.sha256())
+                                .signer(
+                                        Optional.of(ready.signer())
+                                                .filter(signer ->
+                                                        ready.verified() && !signer.isEmpty())))
                 : Stream.empty();
     }
 

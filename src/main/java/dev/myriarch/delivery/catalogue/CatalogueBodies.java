@@ -25,31 +25,30 @@ public final class CatalogueBodies {
 
     public static CatalogueEntryDto entry(CatalogueEntry entry, InstanceName name) {
         CatalogueEntry.Description description = entry.description();
-        return new CatalogueEntryDto(
-                entry.name(),
-                description.title(),
-                entry.category().text(),
-                description.summary(),
-                entry.signals(),
-                entry.tested().text(),
-                description.needs().stream().map(name::expand).toList(),
-                description.loses().stream().map(name::expand).toList(),
-                description.keywords(),
-                StepEntries.bundled().latest(entry.name()).map(Step.Use::toString),
-                description.documentation(),
-                ChartValues.of(entry, name),
-                entry.parameters().stream().map(each -> parameter(each, name)).toList());
+        return CatalogueEntryDto.withName(entry.name())
+                .title(description.title())
+                .category(entry.category().text())
+                .summary(description.summary())
+                .signals(entry.signals())
+                .tested(entry.tested().text())
+                .needs(description.needs().stream().map(name::expand).toList())
+                .loses(description.loses().stream().map(name::expand).toList())
+                .keywords(description.keywords())
+                .step(StepEntries.bundled().latest(entry.name()).map(Step.Use::toString))
+                .documentation(description.documentation())
+                .helmValues(ChartValues.of(entry, name))
+                .parameters(
+                        entry.parameters().stream().map(each -> parameter(each, name)).toList());
     }
 
     private static CatalogueParameterDto parameter(
             CatalogueEntry.Parameter parameter, InstanceName name) {
-        return new CatalogueParameterDto(
-                parameter.name(),
-                name.parameter(parameter.name()),
-                parameter.type(),
-                name.expand(parameter.description()),
-                parameter.required(),
-                ParameterValues.text(name.expand(parameter.value())),
-                parameter.constraints().at("enum").textsOrEmpty());
+        return CatalogueParameterDto.withName(parameter.name())
+                .blueprintName(name.parameter(parameter.name()))
+                .type(parameter.type())
+                .description(name.expand(parameter.description()))
+                .required(parameter.required())
+                .value(ParameterValues.text(name.expand(parameter.value())))
+                .allowed(parameter.constraints().at("enum").textsOrEmpty());
     }
 }

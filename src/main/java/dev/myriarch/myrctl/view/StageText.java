@@ -21,15 +21,14 @@ public final class StageText {
     public static List<Value> ofSamples(List<PromotionOrder.Step> steps) {
         return steps.stream()
                 .<Value>map(step ->
-                        new GitOpsPlanStageDto(
-                                        step.stage(),
-                                        step.fleet(),
-                                        step.after(),
-                                        step.soak().map(GoDuration::format),
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        Optional.empty())
+                        GitOpsPlanStageDto.withStage(step.stage())
+                                .fleet(step.fleet())
+                                .after(step.after())
+                                .soak(step.soak().map(GoDuration::format))
+                                .withoutAgents(Optional.empty())
+                                .behind(Optional.empty())
+                                .behindCommit(Optional.empty())
+                                .held(Optional.empty())
                                 .toValue())
                 .toList();
     }

@@ -126,22 +126,22 @@ public final class CatalogueHandlers {
                     case RenderResult.Rendered rendered -> rendered.warnings();
                     case RenderResult.Failed failed -> failed.findings();
                 };
-        return new CataloguePreviewDto(
-                wanted.command(asStep),
-                wanted.blueprint(),
-                addition.target().meta().origin().file(),
-                visible.fleetsBelow(wanted.blueprint()),
-                addition.pipelines(),
-                CatalogueBodies.entry(wanted.entry(), wanted.name()).needs(),
-                ChartValues.of(snapshot, wanted),
-                addition.notes(),
-                addition.yaml(),
-                member.map(found -> found.attributes().getOrDefault("host.name", found.id())),
-                text(after).map(text -> LineDiff.hunks(text(before).orElse(""), text)),
-                findings.stream()
-                        .filter(finding -> !known.contains(finding))
-                        .map(CatalogueHandlers::issue)
-                        .toList());
+        return CataloguePreviewDto.withCommand(wanted.command(asStep))
+                .blueprint(wanted.blueprint())
+                .file(addition.target().meta().origin().file())
+                .fleets(visible.fleetsBelow(wanted.blueprint()))
+                .pipelines(addition.pipelines())
+                .needs(CatalogueBodies.entry(wanted.entry(), wanted.name()).needs())
+                .helmValues(ChartValues.of(snapshot, wanted))
+                .notes(addition.notes())
+                .yaml(addition.yaml())
+                .host(member.map(found -> found.attributes().getOrDefault("host.name", found.id())))
+                .diff(text(after).map(text -> LineDiff.hunks(text(before).orElse(""), text)))
+                .issues(
+                        findings.stream()
+                                .filter(finding -> !known.contains(finding))
+                                .map(CatalogueHandlers::issue)
+                                .toList());
     }
 
     private Optional<String> text(RenderResult result) {

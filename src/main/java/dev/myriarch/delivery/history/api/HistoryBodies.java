@@ -101,16 +101,17 @@ public record HistoryBodies(
             RevisionStatus status,
             List<MaskingChange> missingMasking,
             List<StatusWarning> warnings) {
-        return new RevisionStatusDto(
-                status.text(warnings),
-                text(status.state()),
-                status.isUpToDate(),
-                status.reason().isEmpty(),
-                status.commitsBehind(),
-                status.running().map(each -> title(each, scope)),
-                status.reason().map(each -> reason(each, status)),
-                Optional.of(MaskingBodies.changes(missingMasking)).filter(each -> !each.isEmpty()),
-                warnings(warnings));
+        return RevisionStatusDto.withText(status.text(warnings))
+                .state(text(status.state()))
+                .upToDate(status.isUpToDate())
+                .well(status.reason().isEmpty())
+                .commitsBehind(status.commitsBehind())
+                .running(status.running().map(each -> title(each, scope)))
+                .reason(status.reason().map(each -> reason(each, status)))
+                .missingMasking(
+                        Optional.of(MaskingBodies.changes(missingMasking))
+                                .filter(each -> !each.isEmpty()))
+                .warnings(warnings(warnings));
     }
 
     static Optional<List<StatusWarningDto>> warnings(List<StatusWarning> warnings) {
@@ -144,17 +145,16 @@ public record HistoryBodies(
 
     private HistoryEntryDto entry(HistoryEntry entry, CommitStates commits) {
         HistoryEntry.Status status = entry.status();
-        return new HistoryEntryDto(
-                title(entry, scope),
-                entry.commits().stream().map(each -> commit(each, scope)).toList(),
-                entry.commitCount(),
-                entry.source().syncedAt(),
-                text(status.state()),
-                status.isWell(),
-                status.ran(),
-                reason(status.reason()),
-                status.rollouts().stream().map(RolloutId::uuid).toList(),
-                Optional.of(text(commits.stateOf(entry))));
+        return HistoryEntryDto.withTitle(title(entry, scope))
+                .commits(entry.commits().stream().map(each -> commit(each, scope)).toList())
+                .commitCount(entry.commitCount())
+                .syncedAt(entry.source().syncedAt())
+                .state(text(status.state()))
+                .well(status.isWell())
+                .ran(status.ran())
+                .reason(reason(status.reason()))
+                .rolloutIds(status.rollouts().stream().map(RolloutId::uuid).toList())
+                .commitState(Optional.of(text(commits.stateOf(entry))));
     }
 
     RevisionLookupDto lookup(HistoryReader.Lookup lookup, List<RolloutSummaryDto> rollouts) {
@@ -196,34 +196,33 @@ public record HistoryBodies(
                 seesCause
                         && upstreams.stream().allMatch(scope::sees)
                         && !reason.upstreamDetails().isEmpty();
-        return new HistoryReasonDto(
-                text(reason.code()),
-                present(cause.detailCode()),
-                reason.text(),
-                showsUpstreams ? reason.upstreamDetails() : reason.details(),
-                present(cause.revision()),
-                present(cause.fleet()),
-                seesCause ? cause.hosts() : List.of(),
-                cause.rollout().map(RolloutId::uuid),
-                cause.until(),
-                reason.actions().stream()
-                        .filter(each -> each.fleet().isEmpty() || scope.sees(each.fleet()))
-                        .map(view::withLaterFleets)
-                        .map(this::action)
-                        .toList(),
-                Optional.of(NextStepBodies.of(next, scope)));
+        return HistoryReasonDto.withCode(text(reason.code()))
+                .detailCode(present(cause.detailCode()))
+                .text(reason.text())
+                .details(showsUpstreams ? reason.upstreamDetails() : reason.details())
+                .revision(present(cause.revision()))
+                .fleet(present(cause.fleet()))
+                .hosts(seesCause ? cause.hosts() : List.of())
+                .rolloutId(cause.rollout().map(RolloutId::uuid))
+                .until(cause.until())
+                .actions(
+                        reason.actions().stream()
+                                .filter(each -> each.fleet().isEmpty() || scope.sees(each.fleet()))
+                                .map(view::withLaterFleets)
+                                .map(this::action)
+                                .toList())
+                .next(Optional.of(NextStepBodies.of(next, scope)));
     }
 
     private HistoryActionDto action(HistoryAction action) {
         List<String> visible = action.fleets().stream().filter(scope::sees).toList();
-        return new HistoryActionDto(
-                text(action.kind()),
-                action.textFor(scope),
-                present(action.command()),
-                visible,
-                present(action.fleet()),
-                present(action.revision()),
-                action.rollout().map(RolloutId::uuid));
+        return HistoryActionDto.withKind(text(action.kind()))
+                .text(action.textFor(scope))
+                .command(present(action.command()))
+                .fleets(visible)
+                .fleet(present(action.fleet()))
+                .revision(present(action.revision()))
+                .rolloutId(action.rollout().map(RolloutId::uuid));
     }
 
     static Optional<String> present(String text) {

@@ -25,35 +25,37 @@ public final class NextStepBodies {
 
     private static ChangeProblemDto problem(ChangeProblem problem, FleetScope scope) {
         HostFault fault = problem.fault();
-        return new ChangeProblemDto(
-                problem.key(),
-                problem.isFailure() ? "failed" : "attention",
-                problem.title(),
-                HistoryBodies.present(fault.error()),
-                problem.fleet(),
-                fault.hosts(),
-                fault.hostCount(),
-                problem.suspects().stream().map(each -> HistoryBodies.commit(each, scope)).toList(),
-                HistoryBodies.present(fault.evidence().text()),
-                problem.rollout().map(RolloutId::uuid));
+        return ChangeProblemDto.withKey(problem.key())
+                .severity(problem.isFailure() ? "failed" : "attention")
+                .title(problem.title())
+                .error(HistoryBodies.present(fault.error()))
+                .fleet(problem.fleet())
+                .hosts(fault.hosts())
+                .hostCount(fault.hostCount())
+                .commits(
+                        problem.suspects().stream()
+                                .map(each -> HistoryBodies.commit(each, scope))
+                                .toList())
+                .evidence(HistoryBodies.present(fault.evidence().text()))
+                .rolloutId(problem.rollout().map(RolloutId::uuid));
     }
 
     private static NextAnswerDto answer(NextAnswer answer, NextStep step, FleetScope scope) {
         Optional<NextAnswer> recommended = step.recommended().filter(answer::equals);
         NextAnswer.Arguments arguments = answer.arguments();
-        return new NextAnswerDto(
-                HistoryBodies.text(answer.kind()),
-                HistoryBodies.present(answer.when()),
-                answer.text(),
-                HistoryBodies.present(answer.command()),
-                HistoryBodies.present(arguments.fleet()),
-                Optional.of(answer.fleets()).filter(fleets -> !fleets.isEmpty()),
-                arguments.commit().map(each -> HistoryBodies.commit(each, scope)),
-                HistoryBodies.present(arguments.revision()),
-                arguments.rollout().map(RolloutId::uuid),
-                recommended.map(_ -> true),
-                recommended
-                        .flatMap(_ -> step.problem())
-                        .flatMap(each -> each.consequenceOf(answer)));
+        return NextAnswerDto.withKind(HistoryBodies.text(answer.kind()))
+                .when(HistoryBodies.present(answer.when()))
+                .text(answer.text())
+                .command(HistoryBodies.present(answer.command()))
+                .fleet(HistoryBodies.present(arguments.fleet()))
+                .fleets(Optional.of(answer.fleets()).filter(fleets -> !fleets.isEmpty()))
+                .commit(arguments.commit().map(each -> HistoryBodies.commit(each, scope)))
+                .revision(HistoryBodies.present(arguments.revision()))
+                .rolloutId(arguments.rollout().map(RolloutId::uuid))
+                .recommended(recommended.map(_ -> true))
+                .consequence(
+                        recommended
+                                .flatMap(_ -> step.problem())
+                                .flatMap(each -> each.consequenceOf(answer)));
     }
 }

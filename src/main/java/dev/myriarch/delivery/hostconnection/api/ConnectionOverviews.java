@@ -66,26 +66,26 @@ final class ConnectionOverviews {
     }
 
     ConnectionOverviewDto body(ConnectionValues values, Map<String, ConnectionRequest> requests) {
-        return new ConnectionOverviewDto(
-                values.wantedEndpoint(),
-                values.endpoint().isPresent(),
-                values.caBundle().map(ConnectionOverviews::bundle),
-                values.caProblem(),
-                requests.entrySet().stream()
-                        .map(each ->
-                                new FleetConnectionDto(
-                                        each.getKey(),
-                                        each.getValue().version(),
-                                        each.getValue().description(),
-                                        each.getValue().author().reason(),
-                                        each.getValue().author().at()))
-                        .toList(),
-                hosts,
-                url.body(),
-                caBundle.body(),
-                token.body(),
-                listed.stream().map(ConnectionOverviews::host).toList(),
-                notCurrent);
+        return ConnectionOverviewDto.withEndpoint(values.wantedEndpoint())
+                .hasUrl(values.endpoint().isPresent())
+                .bundle(values.caBundle().map(ConnectionOverviews::bundle))
+                .bundleProblem(values.caProblem())
+                .requests(
+                        requests.entrySet().stream()
+                                .map(each ->
+                                        new FleetConnectionDto(
+                                                each.getKey(),
+                                                each.getValue().version(),
+                                                each.getValue().description(),
+                                                each.getValue().author().reason(),
+                                                each.getValue().author().at()))
+                                .toList())
+                .hosts(hosts)
+                .url(url.body())
+                .caBundle(caBundle.body())
+                .token(token.body())
+                .items(listed.stream().map(ConnectionOverviews::host).toList())
+                .total(notCurrent);
     }
 
     static CaBundleInfoDto bundle(CaBundle bundle) {
@@ -100,15 +100,14 @@ final class ConnectionOverviews {
     }
 
     private static HostDependenciesDto host(HostSurvey.Entry host) {
-        return new HostDependenciesDto(
-                host.agent().id().uuid(),
-                host.agent().description().hostName(),
-                host.fleet(),
-                host.agent().connection().online(),
-                host.canChange(),
-                dependency(host.url()),
-                dependency(host.caBundle()),
-                dependency(host.token()));
+        return HostDependenciesDto.withAgentId(host.agent().id().uuid())
+                .hostName(host.agent().description().hostName())
+                .fleet(host.fleet())
+                .online(host.agent().connection().online())
+                .canChange(host.canChange())
+                .url(dependency(host.url()))
+                .caBundle(dependency(host.caBundle()))
+                .token(dependency(host.token()));
     }
 
     private static DependencyDto dependency(Dependency dependency) {

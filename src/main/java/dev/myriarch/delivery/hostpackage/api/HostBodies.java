@@ -32,21 +32,25 @@ final class HostBodies {
 
     static HostDto host(Agent collector, Optional<Host> host, List<Desired> desired) {
         Optional<HostState> state = host.map(Host::updater).map(HostState::of);
-        return new HostDto(
-                collector.id().uuid(),
-                collector.description().hostName(),
-                collector.assignment().fleet(),
-                collector.description().version(),
-                host.map(each -> each.updater().id().uuid()),
-                state.flatMap(HostState::accepted)
-                        .map(all -> all.stream().map(HostPackage::text).toList()),
-                limitation(state),
-                host.flatMap(each ->
-                        present(
-                                each.updater()
-                                        .description()
-                                        .attribute(HostPackage.DAMAGED_FILES_ATTRIBUTE))),
-                desired.stream().map(each -> hostPackage(collector.id(), state, each)).toList());
+        return HostDto.withId(collector.id().uuid())
+                .hostname(collector.description().hostName())
+                .fleetName(collector.assignment().fleet())
+                .collectorVersion(collector.description().version())
+                .updaterId(host.map(each -> each.updater().id().uuid()))
+                .allows(
+                        state.flatMap(HostState::accepted)
+                                .map(all -> all.stream().map(HostPackage::text).toList()))
+                .limitation(limitation(state))
+                .damagedFiles(
+                        host.flatMap(each ->
+                                present(
+                                        each.updater()
+                                                .description()
+                                                .attribute(HostPackage.DAMAGED_FILES_ATTRIBUTE))))
+                .packages(
+                        desired.stream()
+                                .map(each -> hostPackage(collector.id(), state, each))
+                                .toList());
     }
 
     private static Optional<String> limitation(Optional<HostState> state) {
@@ -78,14 +82,16 @@ final class HostBodies {
                     case HostTarget.Wanted target ->
                             standing(collector, state, desired, target.version());
                 };
-        return new HostPackageStatusDto(
-                desired.hostPackage().text(),
-                state.flatMap(each -> present(each.installed(desired.hostPackage()))),
-                wanted.map(HostTarget.Wanted::version),
-                wanted.flatMap(each -> present(each.description())),
-                standing.state(),
-                present(standing.detail())
-                        .or(() -> state.flatMap(each -> each.missingKey(desired.hostPackage()))));
+        return HostPackageStatusDto.withName(desired.hostPackage().text())
+                .installed(state.flatMap(each -> present(each.installed(desired.hostPackage()))))
+                .desired(wanted.map(HostTarget.Wanted::version))
+                .description(wanted.flatMap(each -> present(each.description())))
+                .state(standing.state())
+                .detail(
+                        present(standing.detail())
+                                .or(() ->
+                                        state.flatMap(
+                                                each -> each.missingKey(desired.hostPackage()))));
     }
 
     private static Standing standing(

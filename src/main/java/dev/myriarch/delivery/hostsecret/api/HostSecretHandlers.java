@@ -47,15 +47,14 @@ public final class HostSecretHandlers {
     }
 
     private static HostSecretDto body(SecretOverview.Row row) {
-        return new HostSecretDto(
-                row.name(),
-                row.fleet(),
-                HostSecretNames.reference(row.name()),
-                row.status().name().toLowerCase(Locale.ROOT),
-                row.problem(),
-                row.changedAt(),
-                row.counts().hosts(),
-                row.counts().current(),
-                row.counts().referencing());
+        return HostSecretDto.withName(row.name())
+                .fleet(row.fleet())
+                .reference(HostSecretNames.reference(row.name()))
+                .status(row.status().name().toLowerCase(Locale.ROOT))
+                .problem(row.problem())
+                .changedAt(row.changedAt())
+                .hosts(row.counts().hosts())
+                .current(row.counts().current())
+                .referencing(row.counts().referencing());
     }
 }

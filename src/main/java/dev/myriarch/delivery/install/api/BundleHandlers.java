@@ -82,20 +82,21 @@ public final class BundleHandlers {
     private static InstallBundleDto body(Bundle bundle) {
         Optional<State.Ready> ready =
                 bundle.state() instanceof State.Ready known ? Optional.of(known) : Optional.empty();
-        return new InstallBundleDto(
-                bundle.name().toString(),
-                bundle.name().platform().toString(),
-                switch (bundle.state()) {
-                    case State.Pending _ -> "pending";
-                    case State.Preparing _ -> "preparing";
-                    case State.Ready _ -> "ready";
-                    case State.Failed _ -> "failed";
-                },
-                ready.map(State.Ready::sha256),
-                ready.map(State.Ready::bytes),
-                bundle.state() instanceof State.Failed failed
-                        ? Optional.of(failed.reason())
-                        : Optional.empty());
+        return InstallBundleDto.withName(bundle.name().toString())
+                .platform(bundle.name().platform().toString())
+                .status(
+                        switch (bundle.state()) {
+                            case State.Pending _ -> "pending";
+                            case State.Preparing _ -> "preparing";
+                            case State.Ready _ -> "ready";
+                            case State.Failed _ -> "failed";
+                        })
+                .sha256(ready.map(State.Ready::sha256))
+                .size(ready.map(State.Ready::bytes))
+                .error(
+                        bundle.state() instanceof State.Failed failed
+                                ? Optional.of(failed.reason())
+                                : Optional.empty());
     }
 
     private ApiResponse download(ApiRequest request) throws IOException {

@@ -66,15 +66,15 @@ public final class CommandHandler {
 
     private static InstallCommandsDto body(InstallCommands.Rendered rendered) {
         Variant variant = rendered.request().variant();
-        return new InstallCommandsDto(
-                variant.text(),
-                rendered.server(),
-                rendered.version().toString(),
-                variant == Variant.LAB,
-                rendered.placeholder(),
-                rendered.commands().stream()
-                        .map(command -> body(command, rendered.request()))
-                        .toList());
+        return InstallCommandsDto.withVariant(variant.text())
+                .server(rendered.server())
+                .version(rendered.version().toString())
+                .insecure(variant == Variant.LAB)
+                .tokenPlaceholder(rendered.placeholder())
+                .commands(
+                        rendered.commands().stream()
+                                .map(command -> body(command, rendered.request()))
+                                .toList());
     }
 
     private static InstallCommandDto body(InstallCommands.Command command, CommandRequest request) {

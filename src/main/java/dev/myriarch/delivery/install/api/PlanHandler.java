@@ -91,14 +91,13 @@ public final class PlanHandler {
     }
 
     private static InstallPlanDto body(InstallPlan plan) {
-        return new InstallPlanDto(
-                1,
-                plan.fleet(),
-                new InstallPlanVersionDto(plan.source().text()),
-                new InstallPlanOpampDto(plan.endpoint()),
-                body(plan.collector()),
-                body(plan.supervisor()),
-                new InstallPlanUpdaterDto(plan.installUpdater()));
+        return InstallPlanDto.withFormat(1)
+                .fleet(plan.fleet())
+                .version(new InstallPlanVersionDto(plan.source().text()))
+                .opamp(new InstallPlanOpampDto(plan.endpoint()))
+                .collector(body(plan.collector()))
+                .supervisor(body(plan.supervisor()))
+                .updater(new InstallPlanUpdaterDto(plan.installUpdater()));
     }
 
     private static InstallPlanFileDto body(InstallPlan.File file) {

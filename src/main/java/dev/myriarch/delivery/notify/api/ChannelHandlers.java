@@ -64,18 +64,17 @@ public final class ChannelHandlers {
 
     private ChannelInfoDto channel(NotificationChannel channel) {
         Optional<ChannelState> state = states.find(channel.name());
-        return new ChannelInfoDto(
-                channel.name(),
-                channel.form().name().toLowerCase(Locale.ROOT),
-                target(channel),
-                channel.route().patterns(),
-                channel.route().least().text(),
-                channel.key().isPresent(),
-                state.map(ChannelState::event),
-                state.map(ChannelState::at),
-                state.flatMap(ChannelState::succeededAt),
-                state.flatMap(ChannelState::failingSince),
-                state.flatMap(ChannelState::problem));
+        return ChannelInfoDto.withName(channel.name())
+                .type(channel.form().name().toLowerCase(Locale.ROOT))
+                .target(target(channel))
+                .events(channel.route().patterns())
+                .minSeverity(channel.route().least().text())
+                .signed(channel.key().isPresent())
+                .lastEvent(state.map(ChannelState::event))
+                .lastAt(state.map(ChannelState::at))
+                .succeededAt(state.flatMap(ChannelState::succeededAt))
+                .failingSince(state.flatMap(ChannelState::failingSince))
+                .problem(state.flatMap(ChannelState::problem));
     }
 
     /** Scheme and host: the rest lets anybody write to the channel. */

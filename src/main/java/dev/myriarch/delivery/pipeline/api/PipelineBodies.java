@@ -40,25 +40,23 @@ public final class PipelineBodies {
 
     private ApiResponse response(String source, PipelineGraph graph, Optional<String> reason) {
         return ApiResponse.json(
-                new PipelineGraphDto(
-                                source,
-                                graph.pipelines().stream().map(this::pipeline).toList(),
-                                graph.reference().map(this::reference),
-                                names(graph.otherChanges()),
-                                graph.truncated(),
-                                reason)
+                PipelineGraphDto.withSource(source)
+                        .pipelines(graph.pipelines().stream().map(this::pipeline).toList())
+                        .reference(graph.reference().map(this::reference))
+                        .otherChanges(names(graph.otherChanges()))
+                        .truncated(graph.truncated())
+                        .unavailable(reason)
                         .toValue());
     }
 
     private PipelineDto pipeline(Pipeline pipeline) {
-        return new PipelineDto(
-                shortened(pipeline.id()),
-                shortened(pipeline.signal()),
-                pipeline.receivers().stream().map(this::component).toList(),
-                pipeline.processors().stream().map(this::component).toList(),
-                pipeline.exporters().stream().map(this::component).toList(),
-                change(pipeline.change()),
-                pipeline.partial());
+        return PipelineDto.withId(shortened(pipeline.id()))
+                .signal(shortened(pipeline.signal()))
+                .receivers(pipeline.receivers().stream().map(this::component).toList())
+                .processors(pipeline.processors().stream().map(this::component).toList())
+                .exporters(pipeline.exporters().stream().map(this::component).toList())
+                .change(change(pipeline.change()))
+                .partial(pipeline.partial());
     }
 
     private PipelineComponentDto component(Component component) {

@@ -95,49 +95,64 @@ public record PlanBodies(
             List<Issue> issues,
             Optional<Preview> preview,
             PlannedDeclarations declarations) {
-        return new GitOpsPlanDto(
-                revision,
-                base,
-                preview.isPresent(),
-                preview
-                        .map(each -> withComponents(withInventory(issues, each.inventory()), each))
-                        .orElse(issues)
-                        .stream()
-                        .map(GitopsBodies::issue)
-                        .toList(),
-                preview.flatMap(Preview::confirmation),
-                preview.map(Preview::removed).orElse(List.of()),
-                preview.map(Preview::agents).orElse(0),
-                preview.stream()
-                        .flatMap(each -> each.fleets().stream())
-                        .mapToInt(FleetChange::changed)
-                        .sum(),
-                preview.map(Preview::losses).orElse(List.of()).stream()
-                        .map(PlanBodies::loss)
-                        .toList(),
-                preview.flatMap(each -> MoveBodies.moves(each.moves(), FleetScope.EVERYTHING)),
-                preview.flatMap(each -> MoveBodies.approvals(each.moves(), FleetScope.EVERYTHING)),
-                preview.map(this::fleets).orElse(List.of()),
-                preview.filter(each -> !each.stages().isEmpty()).map(this::stages),
-                preview.map(Preview::pins).orElse(List.of()).stream().map(this::pin).toList(),
-                preview.map(Preview::hostVersions)
-                        .filter(changes -> !changes.isEmpty())
-                        .map(changes -> changes.stream().map(PlanBodies::hostVersion).toList()),
-                Optional.of(
-                                declarations.drafts().stream()
-                                        .map(each ->
-                                                new GitOpsPlanDeclarationDto(
-                                                        each.path(), each.fleets(), each.yaml()))
-                                        .toList())
-                        .filter(all -> !all.isEmpty()),
-                Optional.of(
-                                declarations.missingFactors().stream()
-                                        .map(PlanBodies::missingFactor)
-                                        .toList())
-                        .filter(all -> !all.isEmpty()),
-                preview.map(Preview::notices)
-                        .filter(all -> !all.isEmpty())
-                        .map(all -> all.stream().map(PlanBodies::notice).toList()));
+        return GitOpsPlanDto.withRevision(revision)
+                .base(base)
+                .valid(preview.isPresent())
+                .issues(
+                        preview
+                                .map(each ->
+                                        withComponents(
+                                                withInventory(issues, each.inventory()), each))
+                                .orElse(issues)
+                                .stream()
+                                .map(GitopsBodies::issue)
+                                .toList())
+                .confirmation(preview.flatMap(Preview::confirmation))
+                .removed(preview.map(Preview::removed).orElse(List.of()))
+                .agents(preview.map(Preview::agents).orElse(0))
+                .changed(
+                        preview.stream()
+                                .flatMap(each -> each.fleets().stream())
+                                .mapToInt(FleetChange::changed)
+                                .sum())
+                .losses(
+                        preview.map(Preview::losses).orElse(List.of()).stream()
+                                .map(PlanBodies::loss)
+                                .toList())
+                .moves(
+                        preview.flatMap(
+                                each -> MoveBodies.moves(each.moves(), FleetScope.EVERYTHING)))
+                .moveApprovals(
+                        preview.flatMap(
+                                each -> MoveBodies.approvals(each.moves(), FleetScope.EVERYTHING)))
+                .fleets(preview.map(this::fleets).orElse(List.of()))
+                .stages(preview.filter(each -> !each.stages().isEmpty()).map(this::stages))
+                .pins(preview.map(Preview::pins).orElse(List.of()).stream().map(this::pin).toList())
+                .hostVersions(
+                        preview.map(Preview::hostVersions)
+                                .filter(changes -> !changes.isEmpty())
+                                .map(changes ->
+                                        changes.stream().map(PlanBodies::hostVersion).toList()))
+                .missingDeclarations(
+                        Optional.of(
+                                        declarations.drafts().stream()
+                                                .map(each ->
+                                                        new GitOpsPlanDeclarationDto(
+                                                                each.path(),
+                                                                each.fleets(),
+                                                                each.yaml()))
+                                                .toList())
+                                .filter(all -> !all.isEmpty()))
+                .missingFactors(
+                        Optional.of(
+                                        declarations.missingFactors().stream()
+                                                .map(PlanBodies::missingFactor)
+                                                .toList())
+                                .filter(all -> !all.isEmpty()))
+                .rolloutNotices(
+                        preview.map(Preview::notices)
+                                .filter(all -> !all.isEmpty())
+                                .map(all -> all.stream().map(PlanBodies::notice).toList()));
     }
 
     private static GitOpsPlanRolloutNoticeDto notice(RolloutNotice notice) {
@@ -194,15 +209,15 @@ public record PlanBodies(
     }
 
     private static GitOpsPlanStageDto stage(PromotionOrder.Step step) {
-        return new GitOpsPlanStageDto(
-                step.stage(),
-                step.fleet(),
-                step.after(),
-                step.soak().map(GoDuration::format),
-                Optional.of(step.withoutAgents()).filter(fleets -> !fleets.isEmpty()),
-                step.waits().behind(),
-                step.waits().behindCommit(),
-                step.waits().held());
+        return GitOpsPlanStageDto.withStage(step.stage())
+                .fleet(step.fleet())
+                .after(step.after())
+                .soak(step.soak().map(GoDuration::format))
+                .withoutAgents(
+                        Optional.of(step.withoutAgents()).filter(fleets -> !fleets.isEmpty()))
+                .behind(step.waits().behind())
+                .behindCommit(step.waits().behindCommit())
+                .held(step.waits().held());
     }
 
     private GitOpsPlanPinDto pin(AssignmentDryRun.PinOutcome outcome) {
@@ -211,25 +226,25 @@ public record PlanBodies(
         Optional<String> undone = LegacyTexts.undoneCommit(pin.request().reason());
         return switch (outcome.verdict()) {
             case FleetRenderer.Verdict.Ends _ ->
-                    new GitOpsPlanPinDto(
-                            pin.fleet(),
-                            pin.revision(),
-                            label,
-                            true,
-                            List.of(),
-                            Optional.empty(),
-                            Optional.empty(),
-                            undone);
+                    GitOpsPlanPinDto.withFleet(pin.fleet())
+                            .revision(pin.revision())
+                            .label(label)
+                            .ends(true)
+                            .remaining(List.of())
+                            .waitingAgents(Optional.empty())
+                            .appliesAgain(Optional.empty())
+                            .undoneCommit(undone);
             case FleetRenderer.Verdict.Stays(List<String> remaining) ->
-                    new GitOpsPlanPinDto(
-                            pin.fleet(),
-                            pin.revision(),
-                            label,
-                            false,
-                            remaining,
-                            Optional.of(outcome.waiting().size()).filter(agents -> agents > 0),
-                            Optional.of(true).filter(_ -> outcome.isRestored()),
-                            undone);
+                    GitOpsPlanPinDto.withFleet(pin.fleet())
+                            .revision(pin.revision())
+                            .label(label)
+                            .ends(false)
+                            .remaining(remaining)
+                            .waitingAgents(
+                                    Optional.of(outcome.waiting().size())
+                                            .filter(agents -> agents > 0))
+                            .appliesAgain(Optional.of(true).filter(_ -> outcome.isRestored()))
+                            .undoneCommit(undone);
         };
     }
 
@@ -272,21 +287,26 @@ public record PlanBodies(
     }
 
     private GitOpsPlanFleetDto fleet(FleetChange fleet, List<RolloutChangeDto> changes) {
-        return new GitOpsPlanFleetDto(
-                fleet.name(),
-                fleet.agents(),
-                fleet.changed(),
-                fleet.atOnce(),
-                fleet.changes().size(),
-                changes,
-                fleet.newReferences().stream().map(each -> reference(fleet.name(), each)).toList(),
-                fleet.rollout().map(PlanBodies::rollout),
-                fleet.version()
-                        .map(version ->
-                                new GitOpsPlanVersionDto(
-                                        version.to(), version.agents(), version.executor())),
-                Optional.of(restart(fleet.restart())),
-                Optional.of(pipelines(fleet.pipelines())));
+        return GitOpsPlanFleetDto.withName(fleet.name())
+                .agents(fleet.agents())
+                .changed(fleet.changed())
+                .atOnce(fleet.atOnce())
+                .distinctChanges(fleet.changes().size())
+                .changes(changes)
+                .newReferences(
+                        fleet.newReferences().stream()
+                                .map(each -> reference(fleet.name(), each))
+                                .toList())
+                .rollout(fleet.rollout().map(PlanBodies::rollout))
+                .version(
+                        fleet.version()
+                                .map(version ->
+                                        new GitOpsPlanVersionDto(
+                                                version.to(),
+                                                version.agents(),
+                                                version.executor())))
+                .restart(Optional.of(restart(fleet.restart())))
+                .pipelines(Optional.of(pipelines(fleet.pipelines())));
     }
 
     private static GitOpsPlanPipelinesDto pipelines(PipelineChanges pipelines) {

@@ -35,30 +35,30 @@ public final class RenderingBodies {
                             ErrorCode.VALIDATION_FAILED,
                             "rendering timed out; simplify the templates");
                 }
-                yield new RenderResponseDto(
-                        blueprint,
-                        fleet.map(Fleet::name),
-                        List.of(),
-                        Value.emptyMapping(),
-                        Map.of(),
-                        Optional.empty(),
-                        "",
-                        issues(findings));
+                yield RenderResponseDto.withBlueprint(blueprint)
+                        .fleet(fleet.map(Fleet::name))
+                        .layers(List.of())
+                        .parameters(Value.emptyMapping())
+                        .parameterSources(Map.of())
+                        .hash(Optional.empty())
+                        .body("")
+                        .issues(issues(findings));
             }
             case RenderResult.Rendered rendered ->
-                    new RenderResponseDto(
-                            blueprint,
-                            fleet.map(Fleet::name),
-                            rendered.layers(),
-                            redactor.redactTree(rendering.parameters())
-                                            instanceof Value.Mapping parameters
-                                    ? parameters
-                                    : Value.emptyMapping(),
-                            rendered.sourceTexts(),
-                            Optional.of(rendered.hash().hex()),
-                            redactor.redactConfig(
-                                    new String(rendered.body(), StandardCharsets.UTF_8)),
-                            issues(rendered.warnings()));
+                    RenderResponseDto.withBlueprint(blueprint)
+                            .fleet(fleet.map(Fleet::name))
+                            .layers(rendered.layers())
+                            .parameters(
+                                    redactor.redactTree(rendering.parameters())
+                                                    instanceof Value.Mapping parameters
+                                            ? parameters
+                                            : Value.emptyMapping())
+                            .parameterSources(rendered.sourceTexts())
+                            .hash(Optional.of(rendered.hash().hex()))
+                            .body(
+                                    redactor.redactConfig(
+                                            new String(rendered.body(), StandardCharsets.UTF_8)))
+                            .issues(issues(rendered.warnings()));
         };
     }
 

@@ -32,24 +32,24 @@ public final class PromotionBodies {
     }
 
     public static PromotionStageDto stage(Stage stage, FleetScope scope) {
-        return new PromotionStageDto(
-                stage.revision(),
-                stage.state().text(),
-                stage.changesFleet(),
-                stage.message(scope),
-                stage.waits().stream()
-                        .map(each ->
-                                new PromotionWaitDto(
-                                        each.upstream(),
-                                        each.reason().text(),
-                                        each.revision(),
-                                        stage.message(each, scope),
-                                        each.until()))
-                        .toList(),
-                stage.awaitedMask(),
-                stage.expectedAt(),
-                stage.promotedAt(),
-                stage.skip().map(PromotionStep.Skip::by),
-                stage.skip().map(PromotionStep.Skip::reason));
+        return PromotionStageDto.withRevision(stage.revision())
+                .state(stage.state().text())
+                .changesFleet(stage.changesFleet())
+                .message(stage.message(scope))
+                .waits(
+                        stage.waits().stream()
+                                .map(each ->
+                                        new PromotionWaitDto(
+                                                each.upstream(),
+                                                each.reason().text(),
+                                                each.revision(),
+                                                stage.message(each, scope),
+                                                each.until()))
+                                .toList())
+                .awaitedMask(stage.awaitedMask())
+                .expectedAt(stage.expectedAt())
+                .promotedAt(stage.promotedAt())
+                .skippedBy(stage.skip().map(PromotionStep.Skip::by))
+                .skipReason(stage.skip().map(PromotionStep.Skip::reason));
     }
 }

@@ -35,29 +35,32 @@ public record ActionPlanBodies(
         ActionTarget target = plan.target();
         CommitDelta commits = target.commits();
         FleetDiff diff = target.diff();
-        return new ActionPlanDto(
-                target.fleet(),
-                Optional.of(id)
-                        .filter(_ ->
-                                !id.isEmpty() && refusal.isEmpty() && !isUpgrading.getAsBoolean()),
-                refusal.isEmpty() ? plan.summary() : refusal,
-                Optional.of(refusal).filter(each -> !each.isEmpty()),
-                target.revision(),
-                plan.label(),
-                commits(commits.loses(), commits),
-                commits(commits.gains(), commits),
-                commits.isKnown(),
-                diff.agents(),
-                diff.changed(),
-                new RolloutChanges(diff.configs(rendered), redactor)
-                        .compare(
-                                RolloutKind.CONFIG,
-                                diff.changes().stream().limit(MAX_CHANGES).toList()),
-                plan.delays(),
-                plan.warnings(),
-                plan.lostMasks(),
-                plan.lostRequired(),
-                Optional.of(MaskingBodies.changes(plan.masking())));
+        return ActionPlanDto.withFleet(target.fleet())
+                .planId(
+                        Optional.of(id)
+                                .filter(_ ->
+                                        !id.isEmpty()
+                                                && refusal.isEmpty()
+                                                && !isUpgrading.getAsBoolean()))
+                .summary(refusal.isEmpty() ? plan.summary() : refusal)
+                .refusal(Optional.of(refusal).filter(each -> !each.isEmpty()))
+                .to(target.revision())
+                .toLabel(plan.label())
+                .loses(commits(commits.loses(), commits))
+                .gains(commits(commits.gains(), commits))
+                .commitsKnown(commits.isKnown())
+                .agents(diff.agents())
+                .changed(diff.changed())
+                .changes(
+                        new RolloutChanges(diff.configs(rendered), redactor)
+                                .compare(
+                                        RolloutKind.CONFIG,
+                                        diff.changes().stream().limit(MAX_CHANGES).toList()))
+                .delays(plan.delays())
+                .warnings(plan.warnings())
+                .lostMasks(plan.lostMasks())
+                .lostRequired(plan.lostRequired())
+                .masking(Optional.of(MaskingBodies.changes(plan.masking())));
     }
 
     private static List<ActionPlanCommitDto> commits(List<FleetCommit> commits, CommitDelta delta) {

@@ -123,15 +123,16 @@ public final class CommitHandlers {
         List<MissingRolloutDto> without = withoutRollout(commit, own, explain);
         List<CommitStageDto> shown = stages.list(missing::fleetsBefore, own, without, explain);
         return ApiResponse.json(
-                new CommitDetailDto(
-                                commit,
-                                visible.issues(commit.sha()),
-                                own,
+                CommitDetailDto.withCommit(commit)
+                        .issues(visible.issues(commit.sha()))
+                        .rollouts(own)
+                        .contains(
                                 request.required(Query.class)
                                         .text("contains")
-                                        .map(hash -> visible.contains(commit.sha(), hash)),
-                                Optional.of(without),
-                                Optional.of(shown).filter(list -> !list.isEmpty()),
+                                        .map(hash -> visible.contains(commit.sha(), hash)))
+                        .withoutRollout(Optional.of(without))
+                        .stages(Optional.of(shown).filter(list -> !list.isEmpty()))
+                        .fleetStates(
                                 Optional.of(
                                         fleetStates(
                                                 missing,

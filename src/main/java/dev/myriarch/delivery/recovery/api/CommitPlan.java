@@ -148,15 +148,16 @@ record CommitPlan(
 
     CommitActionPlanDto body(ActionPlanBodies plans) {
         CommitChange commit = request.commit().change();
-        return new CommitActionPlanDto(
-                new CommitTitleDto(commit.sha(), commit.subject(), commit.author()),
-                Optional.of(id()).filter(_ -> !changes().isEmpty()),
-                summary(),
-                actions.stream().map(each -> body(each, plans)).toList(),
-                request.otherFleets(),
-                !lostRequired().isEmpty(),
-                git.map(each -> keepsMasking() ? each.withoutMaskingWarning() : each)
-                        .map(each -> CommitBodies.revert(each, request.caller().fleets())));
+        return CommitActionPlanDto.withCommit(
+                        new CommitTitleDto(commit.sha(), commit.subject(), commit.author()))
+                .planId(Optional.of(id()).filter(_ -> !changes().isEmpty()))
+                .summary(summary())
+                .fleets(actions.stream().map(each -> body(each, plans)).toList())
+                .otherFleets(request.otherFleets())
+                .needsConsent(!lostRequired().isEmpty())
+                .gitRevert(
+                        git.map(each -> keepsMasking() ? each.withoutMaskingWarning() : each)
+                                .map(each -> CommitBodies.revert(each, request.caller().fleets())));
     }
 
     /** Whether the plan has compared every fleet that runs the commit, and found no risk. */
@@ -184,15 +185,19 @@ record CommitPlan(
                             promote.choice().isHotfix() ? "hotfix" : "promotion";
                     case FleetAction.Skip skip -> skip.reason().name().toLowerCase(Locale.ROOT);
                 };
-        return new CommitFleetPlanDto(
-                action.fleet(),
-                method,
-                action.summary(),
-                actionPlan(action).map(each -> plans.plan(each, "", "")),
-                action instanceof FleetAction.Revert revert
-                        ? revert.rollback().map(RolloutId::uuid)
-                        : Optional.empty(),
-                action instanceof FleetAction.Accept accept ? accept.failures() : List.of(),
-                action instanceof FleetAction.Accept accept ? accept.laterFleets() : List.of());
+        return CommitFleetPlanDto.withFleet(action.fleet())
+                .method(method)
+                .summary(action.summary())
+                .plan(actionPlan(action).map(each -> plans.plan(each, "", "")))
+                .rollbackRolloutId(
+                        action instanceof FleetAction.Revert revert
+                                ? revert.rollback().map(RolloutId::uuid)
+                                : Optional.empty())
+                .failures(
+                        action instanceof FleetAction.Accept accept ? accept.failures() : List.of())
+                .laterFleets(
+                        action instanceof FleetAction.Accept accept
+                                ? accept.laterFleets()
+                                : List.of());
     }
 }

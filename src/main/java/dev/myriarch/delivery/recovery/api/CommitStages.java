@@ -113,17 +113,17 @@ final class CommitStages {
                 .map(each -> {
                     String fleet = each.getKey();
                     Progress shown = shown(fleet, Optional.ofNullable(progress.get(fleet)));
-                    return new CommitStageDto(
-                            each.getValue(),
-                            fleet,
-                            scope.sees(fleet),
-                            earlier.getOrDefault(fleet, List.of()),
-                            shown.state(),
-                            withRemarks(fleet, shown.text()),
-                            shown.until(),
-                            shown.rollout(),
-                            Optional.ofNullable(stages.get(fleet))
-                                    .map(stage -> PromotionBodies.stage(stage, scope)));
+                    return CommitStageDto.withStage(each.getValue())
+                            .fleetName(fleet)
+                            .visible(scope.sees(fleet))
+                            .after(earlier.getOrDefault(fleet, List.of()))
+                            .state(shown.state())
+                            .text(withRemarks(fleet, shown.text()))
+                            .until(shown.until())
+                            .rolloutId(shown.rollout())
+                            .promotion(
+                                    Optional.ofNullable(stages.get(fleet))
+                                            .map(stage -> PromotionBodies.stage(stage, scope)));
                 })
                 .toList();
     }

@@ -38,31 +38,32 @@ public record PromotionPlanBodies(
                 choice.target().filter(_ -> refusal.isEmpty()).map(PromotedRevision::revision);
         Optional<ActionPlanDto> action =
                 plan.action().map(each -> actions.plan(each, choice.id(), refusal.orElse("")));
-        return new PromotionPlanDto(
-                choice.promotion().fleet(),
-                Optional.of(choice.id())
-                        .filter(_ -> refusal.isEmpty() && olderReplicas.get().isEmpty()),
-                choice.revision(),
-                choice.isHotfix(),
-                choice.promotion().revision(),
-                to,
-                to.map(each -> labels.label(choice.promotion().fleet(), each)),
-                refusal,
-                revisions(choice, refusals.caller().fleets(), labelled),
-                choice.staysWaiting(),
-                action.map(ActionPlanDto::agents).orElse(0),
-                action.map(ActionPlanDto::changed).orElse(0),
-                action.map(ActionPlanDto::changes).orElse(List.of()),
-                plan.versions().stream()
-                        .map(each ->
-                                new PromotionPlanVersionDto(
-                                        each.program().name().toLowerCase(Locale.ROOT),
-                                        each.from(),
-                                        each.to()))
-                        .toList(),
-                refusals.fleet().updates().configPolicy(),
-                action.map(ActionPlanDto::warnings).orElse(List.of()),
-                action);
+        return PromotionPlanDto.withFleet(choice.promotion().fleet())
+                .planId(
+                        Optional.of(choice.id())
+                                .filter(_ -> refusal.isEmpty() && olderReplicas.get().isEmpty()))
+                .revision(choice.revision())
+                .hotfix(choice.isHotfix())
+                .from(choice.promotion().revision())
+                .to(to)
+                .toLabel(to.map(each -> labels.label(choice.promotion().fleet(), each)))
+                .refusal(refusal)
+                .revisions(revisions(choice, refusals.caller().fleets(), labelled))
+                .staysWaiting(choice.staysWaiting())
+                .agents(action.map(ActionPlanDto::agents).orElse(0))
+                .changed(action.map(ActionPlanDto::changed).orElse(0))
+                .changes(action.map(ActionPlanDto::changes).orElse(List.of()))
+                .versions(
+                        plan.versions().stream()
+                                .map(each ->
+                                        new PromotionPlanVersionDto(
+                                                each.program().name().toLowerCase(Locale.ROOT),
+                                                each.from(),
+                                                each.to()))
+                                .toList())
+                .policyName(refusals.fleet().updates().configPolicy())
+                .warnings(action.map(ActionPlanDto::warnings).orElse(List.of()))
+                .plan(action);
     }
 
     Optional<String> refusal(PromotionChoice choice, PromotionRefusals refusals) {

@@ -86,20 +86,20 @@ public record RevertBodies(
     private FleetPinDto pin(Pin pin, Map<String, String> people, Optional<GitRevertDto> git) {
         Pin.Request request = pin.request();
         Pin.Reverted reverted = pin.reverted();
-        return new FleetPinDto(
-                pin.revision(),
-                Optional.of(labels.label(pin.fleet(), pin.revision())),
-                reverted.revision(),
-                request.by(),
-                Optional.ofNullable(people.get(request.by())),
-                request.at(),
-                request.reason(),
-                request.expedited(),
-                git.flatMap(GitRevertDto::command),
-                git,
-                Optional.of(reverted.checked())
-                        .filter(commit -> !commit.equals(reverted.revision())),
-                reverted.remaining());
+        return FleetPinDto.withRevision(pin.revision())
+                .label(Optional.of(labels.label(pin.fleet(), pin.revision())))
+                .revertedRevision(reverted.revision())
+                .pinnedBy(request.by())
+                .pinnedByName(Optional.ofNullable(people.get(request.by())))
+                .pinnedAt(request.at())
+                .reason(request.reason())
+                .expedited(request.expedited())
+                .gitCommand(git.flatMap(GitRevertDto::command))
+                .gitRevert(git)
+                .heldRevision(
+                        Optional.of(reverted.checked())
+                                .filter(commit -> !commit.equals(reverted.revision())))
+                .remaining(reverted.remaining());
     }
 
     /** A pin holds only the configuration, so commits of versions are left alone. */
@@ -149,29 +149,34 @@ public record RevertBodies(
                 gitRevert(log, fleet, plan.gitRange(), active)
                         .map(revert -> CommitBodies.revert(guard(active).checked(revert), scope));
         FleetDiff diff = plan.diff();
-        return new RevertPlanDto(
-                plan.revisions().stream()
-                        .map(each ->
-                                new EarlierRevisionDto(
-                                        commit(each.commit(), own, scope),
-                                        commit(each.replacedBy(), own, scope),
-                                        each.replacedAt(),
-                                        Optional.of(labels.label(fleet, each.commit().sha())),
-                                        Optional.of(labels.label(fleet, each.replacedBy().sha()))))
-                        .toList(),
-                plan.to(),
-                action.flatMap(ActionPlanDto::toLabel),
-                plan.refusal(),
-                diff.agents(),
-                diff.changed(),
-                action.map(ActionPlanDto::changes).orElse(List.of()),
-                plan.policy().source().name(),
-                plan.policy().waves().stream().anyMatch(RolloutPolicy.Wave::requireApproval),
-                !plan.policy().windows().windows().isEmpty(),
-                git.flatMap(GitRevertDto::command),
-                git,
-                warnings,
-                action);
+        return RevertPlanDto.withRevisions(
+                        plan.revisions().stream()
+                                .map(each ->
+                                        new EarlierRevisionDto(
+                                                commit(each.commit(), own, scope),
+                                                commit(each.replacedBy(), own, scope),
+                                                each.replacedAt(),
+                                                Optional.of(
+                                                        labels.label(fleet, each.commit().sha())),
+                                                Optional.of(
+                                                        labels.label(
+                                                                fleet, each.replacedBy().sha()))))
+                                .toList())
+                .to(plan.to())
+                .toLabel(action.flatMap(ActionPlanDto::toLabel))
+                .refusal(plan.refusal())
+                .agents(diff.agents())
+                .changed(diff.changed())
+                .changes(action.map(ActionPlanDto::changes).orElse(List.of()))
+                .policyName(plan.policy().source().name())
+                .hasApprovals(
+                        plan.policy().waves().stream()
+                                .anyMatch(RolloutPolicy.Wave::requireApproval))
+                .hasWindows(!plan.policy().windows().windows().isEmpty())
+                .gitCommand(git.flatMap(GitRevertDto::command))
+                .gitRevert(git)
+                .warnings(warnings)
+                .plan(action);
     }
 
     /**

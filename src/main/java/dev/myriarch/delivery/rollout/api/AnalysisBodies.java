@@ -78,31 +78,36 @@ final class AnalysisBodies {
                         ? CheckResult.INCONCLUSIVE
                         : worst;
         return Optional.of(
-                new RolloutAnalysisDto(
-                        result.text(),
-                        text(rollout, result, findings, unproven),
-                        checks.stream()
-                                .map(each ->
-                                        new AnalysisCheckDto(
-                                                each.name(),
-                                                each.kind(),
-                                                each.wave(),
-                                                result(rollout, each).text()))
-                                .toList(),
-                        findings.stream()
-                                .map(each -> finding(each, each.idAmong(findings), names))
-                                .toList(),
-                        Stream.concat(unproven.stream(), Checks.unproven(rollout).stream())
-                                .toList(),
-                        Optional.of(uncovered).filter(each -> !each.isEmpty()),
-                        rollout.analysis()
-                                .filter(_ -> rollout.state().status() == RolloutStatus.COMPLETED)
-                                .flatMap(_ -> rollout.state().finishedAt())
-                                .map(at -> at.plus(Analysis.WATCH)),
-                        Optional.of(true)
-                                .filter(_ ->
-                                        result == CheckResult.INCONCLUSIVE
-                                                && isOnlyIdle(rollout))));
+                RolloutAnalysisDto.withResult(result.text())
+                        .text(text(rollout, result, findings, unproven))
+                        .checks(
+                                checks.stream()
+                                        .map(each ->
+                                                new AnalysisCheckDto(
+                                                        each.name(),
+                                                        each.kind(),
+                                                        each.wave(),
+                                                        result(rollout, each).text()))
+                                        .toList())
+                        .findings(
+                                findings.stream()
+                                        .map(each -> finding(each, each.idAmong(findings), names))
+                                        .toList())
+                        .unproven(
+                                Stream.concat(unproven.stream(), Checks.unproven(rollout).stream())
+                                        .toList())
+                        .notChecked(Optional.of(uncovered).filter(each -> !each.isEmpty()))
+                        .watchedUntil(
+                                rollout.analysis()
+                                        .filter(_ ->
+                                                rollout.state().status() == RolloutStatus.COMPLETED)
+                                        .flatMap(_ -> rollout.state().finishedAt())
+                                        .map(at -> at.plus(Analysis.WATCH)))
+                        .onlyIdle(
+                                Optional.of(true)
+                                        .filter(_ ->
+                                                result == CheckResult.INCONCLUSIVE
+                                                        && isOnlyIdle(rollout))));
     }
 
     /** The data flow has not passed while agents are being changed, nor when none has succeeded. */
@@ -210,28 +215,29 @@ final class AnalysisBodies {
             CheckFinding finding, String id, Map<String, String> names) {
         Subject subject = finding.subject();
         Optional<Measurement> measured = finding.measurement();
-        return new AnalysisFindingDto(
-                id,
-                subject.code().text(),
-                finding.severity().text(),
-                finding.text(),
-                finding.extent().wave(),
-                subject.component().map(each -> each.kind().text()),
-                subject.component().map(ComponentRef::id),
-                subject.signal().map(FlowSignal::text),
-                finding.extent().since(),
-                finding.extent().agents(),
-                finding.extent().hosts(),
-                measured.map(each -> each.unit().text()),
-                measured.map(Measurement::before),
-                measured.map(Measurement::after),
-                measured.map(Measurement::changedAt),
-                measured.map(Measurement::series).orElse(List.of()).stream()
-                        .map(each ->
-                                new AnalysisPointDto(each.at(), each.changed(), each.control()))
-                        .toList(),
-                finding.acceptance().map(CheckFinding.Acceptance::by),
-                finding.acceptance().map(each -> names.get(each.by())),
-                finding.acceptance().map(CheckFinding.Acceptance::at));
+        return AnalysisFindingDto.withId(id)
+                .code(subject.code().text())
+                .severity(finding.severity().text())
+                .text(finding.text())
+                .wave(finding.extent().wave())
+                .componentKind(subject.component().map(each -> each.kind().text()))
+                .component(subject.component().map(ComponentRef::id))
+                .signal(subject.signal().map(FlowSignal::text))
+                .since(finding.extent().since())
+                .agents(finding.extent().agents())
+                .hosts(finding.extent().hosts())
+                .unit(measured.map(each -> each.unit().text()))
+                .before(measured.map(Measurement::before))
+                .after(measured.map(Measurement::after))
+                .changedAt(measured.map(Measurement::changedAt))
+                .series(
+                        measured.map(Measurement::series).orElse(List.of()).stream()
+                                .map(each ->
+                                        new AnalysisPointDto(
+                                                each.at(), each.changed(), each.control()))
+                                .toList())
+                .acceptedBy(finding.acceptance().map(CheckFinding.Acceptance::by))
+                .acceptedByName(finding.acceptance().map(each -> names.get(each.by())))
+                .acceptedAt(finding.acceptance().map(CheckFinding.Acceptance::at));
     }
 }

@@ -50,28 +50,32 @@ final class CheckBodies {
                         ? Optional.of(asked)
                         : Optional.empty();
         Optional<CheckCondition> condition = metrics.map(Question.Metrics::passWhen);
-        return new WaveCheckDto(
-                check.name(),
-                metrics.isPresent() ? "prometheus" : "pipeline",
-                state.filter(each -> isLive || each.standing() != CheckState.Standing.CHECKING)
-                        .map(each -> each.standing().text())
-                        .orElse("pending"),
-                CheckTexts.condition(check),
-                condition.map(each -> each.subject().text()),
-                condition.map(each -> each.comparison().text()),
-                condition.map(each -> each.threshold().doubleValue()),
-                state.flatMap(each -> present(each.query()))
-                        .or(() -> metrics.map(each -> shown(each.query().text()))),
-                state.map(CheckState::passes).orElse(0),
-                check.passes(),
-                state.flatMap(CheckState::before),
-                open.map(CheckState::nextAt),
-                open.map(each -> each.timeoutAt(check)),
-                state.map(each -> CheckTexts.progress(check, each, open.flatMap(_ -> now)))
-                        .orElse("starts when the wave's agents are ready"),
-                state.map(CheckState::samples).orElse(List.of()).stream()
-                        .map(CheckBodies::sample)
-                        .toList());
+        return WaveCheckDto.withName(check.name())
+                .kind(metrics.isPresent() ? "prometheus" : "pipeline")
+                .state(
+                        state.filter(each ->
+                                        isLive || each.standing() != CheckState.Standing.CHECKING)
+                                .map(each -> each.standing().text())
+                                .orElse("pending"))
+                .condition(CheckTexts.condition(check))
+                .of(condition.map(each -> each.subject().text()))
+                .comparison(condition.map(each -> each.comparison().text()))
+                .threshold(condition.map(each -> each.threshold().doubleValue()))
+                .query(
+                        state.flatMap(each -> present(each.query()))
+                                .or(() -> metrics.map(each -> shown(each.query().text()))))
+                .passes(state.map(CheckState::passes).orElse(0))
+                .passesNeeded(check.passes())
+                .before(state.flatMap(CheckState::before))
+                .nextAt(open.map(CheckState::nextAt))
+                .timeoutAt(open.map(each -> each.timeoutAt(check)))
+                .text(
+                        state.map(each -> CheckTexts.progress(check, each, open.flatMap(_ -> now)))
+                                .orElse("starts when the wave's agents are ready"))
+                .samples(
+                        state.map(CheckState::samples).orElse(List.of()).stream()
+                                .map(CheckBodies::sample)
+                                .toList());
     }
 
     private static String shown(String query) {

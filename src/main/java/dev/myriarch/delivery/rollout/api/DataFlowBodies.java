@@ -60,43 +60,45 @@ final class DataFlowBodies {
                         .findFirst();
         Optional<CheckFinding.Acceptance> accepted = drop.flatMap(CheckFinding::acceptance);
         State state = state(rollout, wave, summary, drop);
-        return new WaveDataFlowDto(
-                state.name(),
-                state.text(),
-                summary.findings().stream()
-                        .map(each ->
-                                new DataFlowFindingDto(
-                                        each.finding().text(),
-                                        each.finding().outcome().text(),
-                                        each.agents(),
-                                        each.hosts(),
-                                        each.text()))
-                        .toList(),
-                summary.components().stream()
-                        .map(each ->
-                                new DataFlowComparisonDto(
-                                        each.key().component().kind().text(),
-                                        each.key().component().id(),
-                                        each.key().signal().text(),
-                                        figures(each.before()),
-                                        figures(each.after())))
-                        .toList(),
-                summary.volumes().stream()
-                        .map(each ->
-                                new DataFlowVolumeDto(
-                                        each.signal(),
-                                        present(each.exporter()),
-                                        each.before(),
-                                        each.after(),
-                                        drop.isPresent()
-                                                && each.after() * 100
-                                                        < each.before()
-                                                                * (100
-                                                                        - rules
-                                                                                .maxVolumeDropPercent())))
-                        .toList(),
-                accepted.map(CheckFinding.Acceptance::by),
-                accepted.map(CheckFinding.Acceptance::at));
+        return WaveDataFlowDto.withState(state.name())
+                .text(state.text())
+                .findings(
+                        summary.findings().stream()
+                                .map(each ->
+                                        new DataFlowFindingDto(
+                                                each.finding().text(),
+                                                each.finding().outcome().text(),
+                                                each.agents(),
+                                                each.hosts(),
+                                                each.text()))
+                                .toList())
+                .components(
+                        summary.components().stream()
+                                .map(each ->
+                                        new DataFlowComparisonDto(
+                                                each.key().component().kind().text(),
+                                                each.key().component().id(),
+                                                each.key().signal().text(),
+                                                figures(each.before()),
+                                                figures(each.after())))
+                                .toList())
+                .volumes(
+                        summary.volumes().stream()
+                                .map(each ->
+                                        new DataFlowVolumeDto(
+                                                each.signal(),
+                                                present(each.exporter()),
+                                                each.before(),
+                                                each.after(),
+                                                drop.isPresent()
+                                                        && each.after() * 100
+                                                                < each.before()
+                                                                        * (100
+                                                                                - rules
+                                                                                        .maxVolumeDropPercent())))
+                                .toList())
+                .acceptedBy(accepted.map(CheckFinding.Acceptance::by))
+                .acceptedAt(accepted.map(CheckFinding.Acceptance::at));
     }
 
     /** Empty without a measurement, and once the agents have been returned to what they had. */
@@ -121,18 +123,21 @@ final class DataFlowBodies {
                         && sum.difference().orElse(0.0) <= 0;
         long targets = rollout.counts().total();
         return Optional.of(
-                new RolloutVolumeDto(
-                        isUnconfirmed ? sum.describeUnconfirmed(targets) : sum.describe(targets),
-                        sum.agents(),
-                        perDay(sum.before()),
-                        perDay(sum.after()),
-                        isUnconfirmed
-                                ? Optional.empty()
-                                : sum.difference().map(DataFlowBodies::perDay),
-                        perDay(sum.margin()),
-                        sum.unmeasured().stream().sorted().toList(),
-                        Optional.of(true).filter(_ -> sum.hasInputFallen()),
-                        isUnconfirmed ? Optional.of(true) : Optional.empty()));
+                RolloutVolumeDto.withText(
+                                isUnconfirmed
+                                        ? sum.describeUnconfirmed(targets)
+                                        : sum.describe(targets))
+                        .agents(sum.agents())
+                        .beforeBytesPerDay(perDay(sum.before()))
+                        .afterBytesPerDay(perDay(sum.after()))
+                        .changeBytesPerDay(
+                                isUnconfirmed
+                                        ? Optional.empty()
+                                        : sum.difference().map(DataFlowBodies::perDay))
+                        .marginBytesPerDay(perDay(sum.margin()))
+                        .unmeasuredExporters(sum.unmeasured().stream().sorted().toList())
+                        .inputFell(Optional.of(true).filter(_ -> sum.hasInputFallen()))
+                        .unconfirmed(isUnconfirmed ? Optional.of(true) : Optional.empty()));
     }
 
     /** Failed agents are in no figure, so their findings do not count. */
@@ -224,19 +229,20 @@ final class DataFlowBodies {
         DeclaredEffect effect = declaration.effect();
         DeclaredEffect.Bounds bounds = effect.bounds();
         boolean isBetween = !bounds.isExact() && bounds.direction().isEmpty();
-        return new RolloutDeclarationDto(
-                declaration.change(),
-                effect.component().kind().text(),
-                effect.component().id(),
-                effect.signal().map(FlowSignal::text),
-                isBetween ? "between" : bounds.direction().orElse(effect.type().text()),
-                Optional.of(effect.factor())
-                        .filter(_ ->
-                                effect.type() == DeclaredEffect.Type.FACTOR && bounds.isExact()),
-                isBetween ? Optional.of(bounds.low()) : Optional.empty(),
-                isBetween ? Optional.of(bounds.high()) : Optional.empty(),
-                effect.mayBeIdle() ? Optional.of(true) : Optional.empty(),
-                declaration.file(),
-                declaration.line());
+        return RolloutDeclarationDto.withChange(declaration.change())
+                .kind(effect.component().kind().text())
+                .component(effect.component().id())
+                .signal(effect.signal().map(FlowSignal::text))
+                .effect(isBetween ? "between" : bounds.direction().orElse(effect.type().text()))
+                .factor(
+                        Optional.of(effect.factor())
+                                .filter(_ ->
+                                        effect.type() == DeclaredEffect.Type.FACTOR
+                                                && bounds.isExact()))
+                .minFactor(isBetween ? Optional.of(bounds.low()) : Optional.empty())
+                .maxFactor(isBetween ? Optional.of(bounds.high()) : Optional.empty())
+                .mayBeIdle(effect.mayBeIdle() ? Optional.of(true) : Optional.empty())
+                .file(declaration.file())
+                .line(declaration.line());
     }
 }

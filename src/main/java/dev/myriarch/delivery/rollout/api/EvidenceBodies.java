@@ -47,40 +47,45 @@ record EvidenceBodies(
         Map<RolloutTarget.Refs, Integer> agents = new LinkedHashMap<>();
         targets.forEach(target -> agents.merge(target.refs(), 1, Integer::sum));
         List<RolloutTarget.Refs> changes = new ArrayList<>(agents.keySet());
-        return new RolloutEvidenceDto(
-                rollout.id().uuid(),
-                change.kind().released().text(),
-                RolloutBodies.hostPackage(rollout),
-                present(VersionNotes.description(rollout)),
-                change.fleet(),
-                present(change.from()),
-                change.to(),
-                RolloutBodies.commit(rollout),
-                Optional.of(sources).filter(each -> !each.isEmpty()),
-                state.status().text(),
-                present(state.reason()),
-                request.createdBy(),
-                name(request.createdBy()),
-                request.origin().text(),
-                present(request.reason()),
-                request.createdAt(),
-                state.startedAt(),
-                state.finishedAt(),
-                rollout.policy(),
-                waves(),
-                changes.stream()
-                        .map(refs ->
-                                new EvidenceChangeDto(
-                                        present(refs.from()),
-                                        refs.to(),
-                                        agents.getOrDefault(refs, 0),
-                                        layers.apply(refs.to())))
-                        .toList(),
-                artifacts,
-                decisions.stream().map(this::decision).toList(),
-                hosts(changes),
-                AnalysisBodies.of(
-                        rollout, PolicyJson.read(rollout.policy()), List.of(), names, _ -> false));
+        return RolloutEvidenceDto.withRolloutId(rollout.id().uuid())
+                .kind(change.kind().released().text())
+                .hostPackage(RolloutBodies.hostPackage(rollout))
+                .description(present(VersionNotes.description(rollout)))
+                .fleetName(change.fleet())
+                .fromRef(present(change.from()))
+                .toRef(change.to())
+                .gitCommit(RolloutBodies.commit(rollout))
+                .sources(Optional.of(sources).filter(each -> !each.isEmpty()))
+                .status(state.status().text())
+                .statusReason(present(state.reason()))
+                .createdBy(request.createdBy())
+                .createdByName(name(request.createdBy()))
+                .origin(request.origin().text())
+                .requestReason(present(request.reason()))
+                .createdAt(request.createdAt())
+                .startedAt(state.startedAt())
+                .finishedAt(state.finishedAt())
+                .policy(rollout.policy())
+                .waves(waves())
+                .changes(
+                        changes.stream()
+                                .map(refs ->
+                                        new EvidenceChangeDto(
+                                                present(refs.from()),
+                                                refs.to(),
+                                                agents.getOrDefault(refs, 0),
+                                                layers.apply(refs.to())))
+                                .toList())
+                .artifacts(artifacts)
+                .decisions(decisions.stream().map(this::decision).toList())
+                .hosts(hosts(changes))
+                .analysis(
+                        AnalysisBodies.of(
+                                rollout,
+                                PolicyJson.read(rollout.policy()),
+                                List.of(),
+                                names,
+                                _ -> false));
     }
 
     private List<EvidenceHostDto> hosts(List<RolloutTarget.Refs> changes) {
@@ -93,17 +98,16 @@ record EvidenceBodies(
 
     private static EvidenceHostDto host(RolloutTarget target, int change) {
         RolloutTarget.State state = target.state();
-        return new EvidenceHostDto(
-                target.agent().uuid(),
-                present(target.hostName()),
-                target.wave(),
-                change,
-                state.status().text(),
-                present(state.reason()),
-                state.attempt(),
-                state.startedAt(),
-                state.verifiedAt(),
-                state.finishedAt());
+        return EvidenceHostDto.withAgentId(target.agent().uuid())
+                .hostname(present(target.hostName()))
+                .wave(target.wave())
+                .change(change)
+                .status(state.status().text())
+                .reason(present(state.reason()))
+                .attempts(state.attempt())
+                .offeredAt(state.startedAt())
+                .appliedAt(state.verifiedAt())
+                .finishedAt(state.finishedAt());
     }
 
     private List<EvidenceWaveDto> waves() {
@@ -117,15 +121,14 @@ record EvidenceBodies(
 
     private EvidenceWaveDto wave(PolicySnapshot policy, Rollout.Wave wave, List<WaveCheck> checks) {
         Optional<String> by = wave.approval().map(Rollout.Approval::by);
-        return new EvidenceWaveDto(
-                wave.name(),
-                wave.status().text(),
-                wave.requireApproval(),
-                by,
-                by.flatMap(this::name),
-                wave.approval().map(Rollout.Approval::at),
-                CheckBodies.of(rollout, wave, checks, Optional.empty()),
-                DataFlowBodies.of(rollout, policy, wave));
+        return EvidenceWaveDto.withName(wave.name())
+                .status(wave.status().text())
+                .requireApproval(wave.requireApproval())
+                .approvedBy(by)
+                .approvedByName(by.flatMap(this::name))
+                .approvedAt(wave.approval().map(Rollout.Approval::at))
+                .checks(CheckBodies.of(rollout, wave, checks, Optional.empty()))
+                .dataFlow(DataFlowBodies.of(rollout, policy, wave));
     }
 
     private EvidenceDecisionDto decision(RolloutEvent event) {

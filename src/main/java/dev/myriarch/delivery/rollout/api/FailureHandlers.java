@@ -100,19 +100,21 @@ public record FailureHandlers(
                         scope);
         return marks.stream()
                 .map(each ->
-                        new FleetFailureDto(
-                                each.id(),
-                                each.kind().name().toLowerCase(Locale.ROOT),
-                                each.revision(),
-                                titles.getOrDefault(
-                                                new RolloutId(each.rollout()),
-                                                CommitLookup.Title.NONE)
-                                        .commits(),
-                                each.rollout(),
-                                each.text(),
-                                each.hosts(),
-                                each.foundAt(),
-                                Optional.of(each.waitsFor()).filter(text -> !text.isEmpty())))
+                        FleetFailureDto.withId(each.id())
+                                .kind(each.kind().name().toLowerCase(Locale.ROOT))
+                                .revision(each.revision())
+                                .commits(
+                                        titles.getOrDefault(
+                                                        new RolloutId(each.rollout()),
+                                                        CommitLookup.Title.NONE)
+                                                .commits())
+                                .rolloutId(each.rollout())
+                                .text(each.text())
+                                .hosts(each.hosts())
+                                .foundAt(each.foundAt())
+                                .waitsFor(
+                                        Optional.of(each.waitsFor())
+                                                .filter(text -> !text.isEmpty())))
                 .toList();
     }
 }

@@ -104,33 +104,37 @@ public final class PolicyHandlers {
             PolicySnapshot policy, List<String> fleets, Optional<RolloutPolicy> declared) {
         PolicySnapshot.Source source = policy.source();
         JsonObject fields = JsonObject.ofStored(PolicyJson.write(policy), "a rollout policy");
-        return new RolloutPolicyDto(
-                source.name(),
-                declared.map(each -> each.meta().description()).filter(text -> !text.isEmpty()),
-                declared.map(each -> each.meta().labels()),
-                source.isBuiltIn()
-                        ? Optional.empty()
-                        : Optional.of(
-                                new SourceRefDto(source.path(), Optional.empty(), source.commit())),
-                fleets,
-                mappings(fields, "waves"),
-                policy.maxConcurrent(),
-                fields.optionalObject("maxConcurrentPer").map(PolicyHandlers::mapping),
-                policy.gates().differentPerson(),
-                fields.text("healthWait"),
-                fields.text("applyTimeout"),
-                fields.text("offlineGracePeriod"),
-                policy.gates().runningProof(),
-                mapping(fields.object("failureThreshold")),
-                fields.text("onFailure"),
-                fields.text("timezoneAttribute"),
-                fields.text("defaultTimezone"),
-                mappings(fields, "maintenanceWindows"),
-                mappings(fields, "freezes"),
-                fields.optionalFlag("rollbackFailedAgents"),
-                fields.optionalFlag("oneAtATime"),
-                fields.optionalText("joining"),
-                fields.optionalObject("dataFlow").map(PolicyHandlers::mapping));
+        return RolloutPolicyDto.withName(source.name())
+                .description(
+                        declared.map(each -> each.meta().description())
+                                .filter(text -> !text.isEmpty()))
+                .labels(declared.map(each -> each.meta().labels()))
+                .source(
+                        source.isBuiltIn()
+                                ? Optional.empty()
+                                : Optional.of(
+                                        new SourceRefDto(
+                                                source.path(), Optional.empty(), source.commit())))
+                .fleets(fleets)
+                .waves(mappings(fields, "waves"))
+                .maxConcurrent(policy.maxConcurrent())
+                .maxConcurrentPer(
+                        fields.optionalObject("maxConcurrentPer").map(PolicyHandlers::mapping))
+                .differentPerson(policy.gates().differentPerson())
+                .healthWait(fields.text("healthWait"))
+                .applyTimeout(fields.text("applyTimeout"))
+                .offlineGracePeriod(fields.text("offlineGracePeriod"))
+                .requireRunningProof(policy.gates().runningProof())
+                .failureThreshold(mapping(fields.object("failureThreshold")))
+                .onFailure(fields.text("onFailure"))
+                .timezoneAttribute(fields.text("timezoneAttribute"))
+                .defaultTimezone(fields.text("defaultTimezone"))
+                .maintenanceWindows(mappings(fields, "maintenanceWindows"))
+                .freezes(mappings(fields, "freezes"))
+                .rollbackFailedAgents(fields.optionalFlag("rollbackFailedAgents"))
+                .oneAtATime(fields.optionalFlag("oneAtATime"))
+                .joining(fields.optionalText("joining"))
+                .dataFlow(fields.optionalObject("dataFlow").map(PolicyHandlers::mapping));
     }
 
     private static List<Value.Mapping> mappings(JsonObject fields, String key) {

@@ -68,39 +68,39 @@ public final class RolloutBodies {
         Rollout.Change change = rollout.change();
         Rollout.Request request = rollout.request();
         Rollout.State state = rollout.state();
-        return new RolloutSummaryDto(
-                rollout.id().uuid(),
-                change.kind().released().text(),
-                hostPackage(rollout),
-                present(VersionNotes.description(rollout)),
-                change.fleet(),
-                view.policy().source().name(),
-                state.status().text(),
-                present(state.reason()),
-                failures(failures),
-                present(change.from()),
-                change.to(),
-                VersionRef.parse(VersionNotes.target(rollout)).distribution(),
-                commit(rollout),
-                title.commit(),
-                title.commits(),
-                state.currentWave(),
-                rollout.waves().size(),
-                counts(rollout.counts()),
-                request.createdBy(),
-                request.origin().text(),
-                purpose(rollout),
-                Optional.of(true).filter(_ -> RolloutPurpose.isExpedited(rollout)),
-                Optional.of(true).filter(_ -> RolloutFlag.CATCH_UP.isOn(rollout)),
-                present(request.reason()),
-                request.createdAt(),
-                state.startedAt(),
-                state.updatedAt(),
-                state.finishedAt(),
-                waiting.rollout().map(RolloutBodies::waiting),
-                rollout.analysis()
-                        .flatMap(each -> each.regressions().stream().findFirst())
-                        .map(FindingTexts::withHosts));
+        return RolloutSummaryDto.withId(rollout.id().uuid())
+                .kind(change.kind().released().text())
+                .hostPackage(hostPackage(rollout))
+                .description(present(VersionNotes.description(rollout)))
+                .fleetName(change.fleet())
+                .policyName(view.policy().source().name())
+                .status(state.status().text())
+                .statusReason(present(state.reason()))
+                .failures(failures(failures))
+                .fromRef(present(change.from()))
+                .toRef(change.to())
+                .toDistribution(VersionRef.parse(VersionNotes.target(rollout)).distribution())
+                .gitCommit(commit(rollout))
+                .causedBy(title.commit())
+                .commits(title.commits())
+                .currentWave(state.currentWave())
+                .waveCount(rollout.waves().size())
+                .counts(counts(rollout.counts()))
+                .createdBy(request.createdBy())
+                .origin(request.origin().text())
+                .purpose(purpose(rollout))
+                .expedited(Optional.of(true).filter(_ -> RolloutPurpose.isExpedited(rollout)))
+                .catchUp(Optional.of(true).filter(_ -> RolloutFlag.CATCH_UP.isOn(rollout)))
+                .requestReason(present(request.reason()))
+                .createdAt(request.createdAt())
+                .startedAt(state.startedAt())
+                .updatedAt(state.updatedAt())
+                .finishedAt(state.finishedAt())
+                .waiting(waiting.rollout().map(RolloutBodies::waiting))
+                .regression(
+                        rollout.analysis()
+                                .flatMap(each -> each.regressions().stream().findFirst())
+                                .map(FindingTexts::withHosts));
     }
 
     /**
@@ -133,64 +133,74 @@ public final class RolloutBodies {
         Rollout.Change change = rollout.change();
         Rollout.Request request = rollout.request();
         Rollout.State state = rollout.state();
-        return new RolloutDto(
-                rollout.id().uuid(),
-                change.kind().released().text(),
-                hostPackage(rollout),
-                present(VersionNotes.description(rollout)),
-                change.fleet(),
-                view.policy().source().name(),
-                PolicyJson.write(view.policy()),
-                state.status().text(),
-                present(state.reason()),
-                failures(failures),
-                present(change.from()),
-                change.to(),
-                VersionRef.parse(VersionNotes.target(rollout)).distribution(),
-                commit(rollout),
-                cause.title().commit(),
-                cause.title().commits(),
-                cause.revert(),
-                Optional.of(cause.warnings()).filter(warnings -> !warnings.isEmpty()),
-                executor(rollout),
-                state.currentWave(),
-                waves(view, waiting, names, now),
-                counts(rollout.counts()),
-                request.createdBy(),
-                Optional.ofNullable(names.get(request.createdBy())),
-                request.origin().text(),
-                purpose(rollout),
-                Optional.of(true).filter(_ -> RolloutPurpose.isExpedited(rollout)),
-                Optional.of(true).filter(_ -> RolloutFlag.CATCH_UP.isOn(rollout)),
-                present(request.reason()),
-                request.createdAt(),
-                state.startedAt(),
-                state.updatedAt(),
-                state.finishedAt(),
-                RolloutPurpose.previousRevision(rollout),
-                Optional.of(references(NewReference.of(rollout))).filter(all -> !all.isEmpty()),
-                commit(rollout).map(RolloutCommitDto::new),
-                waiting.rollout().map(RolloutBodies::waiting),
-                estimate.map(RolloutBodies::estimate),
-                ActionRules.actions(view, person).stream().map(RolloutBodies::action).toList(),
-                AnalysisBodies.of(
-                        rollout,
-                        view.policy(),
-                        hosts.unchecked().stream().map(UncheckedQueues::text).toList(),
-                        names,
-                        seesFleet),
-                hosts.stillChanged()
-                        .map(each ->
-                                new ChangedHostsDto(each.agents(), each.hosts(), each.failed())),
-                hosts.rolledBack().map(each -> new RolledBackHostsDto(each.agents(), each.hosts())),
-                hosts.dropped().map(RolloutBodies::dropped),
-                Optional.of(UncheckedQueues.WITHOUT_TELEMETRY_TEXT)
-                        .filter(_ ->
-                                DataFlowNotes.interval(rollout).isEmpty()
-                                        && change.kind() != RolloutKind.UPDATER),
-                DataFlowBodies.volume(rollout),
-                DataFlowBodies.declarations(declarations),
-                next);
+        return RolloutDto.withId(rollout.id().uuid())
+                .kind(change.kind().released().text())
+                .hostPackage(hostPackage(rollout))
+                .description(present(VersionNotes.description(rollout)))
+                .fleetName(change.fleet())
+                .policyName(view.policy().source().name())
+                .policy(PolicyJson.write(view.policy()))
+                .status(state.status().text())
+                .statusReason(present(state.reason()))
+                .failures(failures(failures))
+                .fromRef(present(change.from()))
+                .toRef(change.to())
+                .toDistribution(VersionRef.parse(VersionNotes.target(rollout)).distribution())
+                .gitCommit(commit(rollout))
+                .causedBy(cause.title().commit())
+                .commits(cause.title().commits())
+                .gitRevert(cause.revert())
+                .warnings(Optional.of(cause.warnings()).filter(warnings -> !warnings.isEmpty()))
+                .executor(executor(rollout))
+                .currentWave(state.currentWave())
+                .waves(waves(view, waiting, names, now))
+                .counts(counts(rollout.counts()))
+                .createdBy(request.createdBy())
+                .createdByName(Optional.ofNullable(names.get(request.createdBy())))
+                .origin(request.origin().text())
+                .purpose(purpose(rollout))
+                .expedited(Optional.of(true).filter(_ -> RolloutPurpose.isExpedited(rollout)))
+                .catchUp(Optional.of(true).filter(_ -> RolloutFlag.CATCH_UP.isOn(rollout)))
+                .requestReason(present(request.reason()))
+                .createdAt(request.createdAt())
+                .startedAt(state.startedAt())
+                .updatedAt(state.updatedAt())
+                .finishedAt(state.finishedAt())
+                .previousRevision(RolloutPurpose.previousRevision(rollout))
+                .newReferences(
+                        Optional.of(references(NewReference.of(rollout)))
+                                .filter(all -> !all.isEmpty()))
+                .commit(commit(rollout).map(RolloutCommitDto::new))
+                .waiting(waiting.rollout().map(RolloutBodies::waiting))
+                .estimate(estimate.map(RolloutBodies::estimate))
+                .actions(
+                        ActionRules.actions(view, person).stream()
+                                .map(RolloutBodies::action)
+                                .toList())
+                .analysis(
+                        AnalysisBodies.of(
+                                rollout,
+                                view.policy(),
+                                hosts.unchecked().stream().map(UncheckedQueues::text).toList(),
+                                names,
+                                seesFleet))
+                .stillChanged(
+                        hosts.stillChanged()
+                                .map(each ->
+                                        new ChangedHostsDto(
+                                                each.agents(), each.hosts(), each.failed())))
+                .rolledBackAfterFailure(
+                        hosts.rolledBack()
+                                .map(each -> new RolledBackHostsDto(each.agents(), each.hosts())))
+                .droppedByRestarts(hosts.dropped().map(RolloutBodies::dropped))
+                .dataFlowNotChecked(
+                        Optional.of(UncheckedQueues.WITHOUT_TELEMETRY_TEXT)
+                                .filter(_ ->
+                                        DataFlowNotes.interval(rollout).isEmpty()
+                                                && change.kind() != RolloutKind.UPDATER))
+                .volume(DataFlowBodies.volume(rollout))
+                .declarations(DataFlowBodies.declarations(declarations))
+                .next(next);
     }
 
     static Optional<String> hostPackage(Rollout rollout) {
@@ -212,13 +222,12 @@ public final class RolloutBodies {
                 QueueContent.text(data.queues()),
                 data.queues().stream()
                         .map(each ->
-                                new DroppedQueueDto(
-                                        each.exporter(),
-                                        each.signal(),
-                                        each.amount(),
-                                        each.unit().text(),
-                                        each.isStored(),
-                                        Optional.of(each.isUpperBound())))
+                                DroppedQueueDto.withExporter(each.exporter())
+                                        .signal(each.signal())
+                                        .amount(each.amount())
+                                        .unit(each.unit().text())
+                                        .stored(each.isStored())
+                                        .upperBound(Optional.of(each.isUpperBound())))
                         .toList());
     }
 
@@ -278,42 +287,42 @@ public final class RolloutBodies {
             Instant now) {
         Rollout.Wave wave = view.rollout().waves().get(index);
         RolloutPolicy.Wave declared = view.policy().waves().get(index);
-        return new RolloutWaveDto(
-                index,
-                wave.name(),
-                declared.selector().map(SelectorJson::write),
-                declared.percent(),
-                declared.count(),
-                wave.requireApproval(),
-                wave.status().text(),
-                wave.approval().map(Rollout.Approval::by),
-                wave.approval().map(Rollout.Approval::by).map(names::get),
-                wave.approval().map(Rollout.Approval::at),
-                wave.startedAt(),
-                wave.finishedAt(),
-                counts(wave.counts()),
-                new RolloutThresholdDto(
-                        wave.newFailures(),
-                        Threshold.allowed(
-                                view.policy().failureThreshold(), wave.counts().eligible())),
-                waiting.map(RolloutBodies::waiting),
-                CheckBodies.of(view.rollout(), wave, declared.checks(), Optional.of(now)),
-                DataFlowBodies.of(view.rollout(), view.policy(), wave));
+        return RolloutWaveDto.withIndex(index)
+                .name(wave.name())
+                .selector(declared.selector().map(SelectorJson::write))
+                .percent(declared.percent())
+                .count(declared.count())
+                .requireApproval(wave.requireApproval())
+                .status(wave.status().text())
+                .approvedBy(wave.approval().map(Rollout.Approval::by))
+                .approvedByName(wave.approval().map(Rollout.Approval::by).map(names::get))
+                .approvedAt(wave.approval().map(Rollout.Approval::at))
+                .startedAt(wave.startedAt())
+                .finishedAt(wave.finishedAt())
+                .counts(counts(wave.counts()))
+                .threshold(
+                        new RolloutThresholdDto(
+                                wave.newFailures(),
+                                Threshold.allowed(
+                                        view.policy().failureThreshold(),
+                                        wave.counts().eligible())))
+                .waiting(waiting.map(RolloutBodies::waiting))
+                .checks(CheckBodies.of(view.rollout(), wave, declared.checks(), Optional.of(now)))
+                .dataFlow(DataFlowBodies.of(view.rollout(), view.policy(), wave));
     }
 
     private static RolloutCountsDto counts(TargetCounts counts) {
-        return new RolloutCountsDto(
-                counts.total(),
-                counts.of(TargetStatus.PENDING),
-                counts.of(TargetStatus.WAITING_WINDOW),
-                counts.inProgress(),
-                counts.of(TargetStatus.VERIFYING),
-                counts.of(TargetStatus.SUCCEEDED),
-                counts.of(TargetStatus.FAILED),
-                counts.of(TargetStatus.SKIPPED),
-                Optional.of(counts.unhealthyBefore()).filter(agents -> agents > 0),
-                counts.of(TargetStatus.CANCELLED),
-                counts.of(TargetStatus.ROLLED_BACK));
+        return RolloutCountsDto.withTotal(counts.total())
+                .pending(counts.of(TargetStatus.PENDING))
+                .waitingWindow(counts.of(TargetStatus.WAITING_WINDOW))
+                .inProgress(counts.inProgress())
+                .verifying(counts.of(TargetStatus.VERIFYING))
+                .succeeded(counts.of(TargetStatus.SUCCEEDED))
+                .failed(counts.of(TargetStatus.FAILED))
+                .skipped(counts.of(TargetStatus.SKIPPED))
+                .unhealthyBefore(Optional.of(counts.unhealthyBefore()).filter(agents -> agents > 0))
+                .cancelled(counts.of(TargetStatus.CANCELLED))
+                .rolledBack(counts.of(TargetStatus.ROLLED_BACK));
     }
 
     private static Optional<RolloutFailuresDto> failures(RolloutFailures failures) {

@@ -53,15 +53,14 @@ public record RolloutChanges(RenderedConfigs rendered, SecretRedactor redactor) 
 
     private static RolloutChangeDto body(
             RefChange change, Optional<String> diff, Optional<StepDiff> steps, boolean leftOut) {
-        return new RolloutChangeDto(
-                present(change.refs().from()),
-                change.refs().to(),
-                change.agents(),
-                change.example().uuid(),
-                diff,
-                leftOut,
-                steps.map(StepBodies::changes),
-                steps.map(StepDiff::foldedDiff));
+        return RolloutChangeDto.withFromRef(present(change.refs().from()))
+                .toRef(change.refs().to())
+                .agents(change.agents())
+                .exampleAgentId(change.example().uuid())
+                .diff(diff)
+                .diffLeftOut(leftOut)
+                .steps(steps.map(StepBodies::changes))
+                .foldedDiff(steps.map(StepDiff::foldedDiff));
     }
 
     /** No text for no configuration; empty when the text is not stored any more. */

@@ -15,14 +15,16 @@ public final class StepBodies {
     }
 
     private static StepChangeDto change(StepChange step) {
-        return new StepChangeDto(
-                step.kind().text(),
-                step.pipeline(),
-                step.name(),
-                step.use(),
-                step.previousUse(),
-                step.arguments().stream()
-                        .map(each -> new StepArgumentChangeDto(each.name(), each.from(), each.to()))
-                        .toList());
+        return StepChangeDto.withKind(step.kind().text())
+                .pipeline(step.pipeline())
+                .name(step.name())
+                .use(step.use())
+                .previousUse(step.previousUse())
+                .arguments(
+                        step.arguments().stream()
+                                .map(each ->
+                                        new StepArgumentChangeDto(
+                                                each.name(), each.from(), each.to()))
+                                .toList());
     }
 }

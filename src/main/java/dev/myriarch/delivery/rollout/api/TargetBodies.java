@@ -42,24 +42,23 @@ final class TargetBodies {
     static RolloutTargetDto target(
             RolloutId rollout, RolloutTarget target, Optional<Waiting> waiting) {
         RolloutTarget.State state = target.state();
-        return new RolloutTargetDto(
-                rollout.uuid(),
-                target.agent().uuid(),
-                present(target.hostName()),
-                target.wave(),
-                state.status().text(),
-                present(target.refs().from()),
-                target.refs().to(),
-                state.attempt(),
-                state.startedAt(),
-                state.verifiedAt(),
-                state.finishedAt(),
-                present(state.reason()),
-                present(state.message()),
-                state.executorReference(),
-                target.updatedAt(),
-                progress(target.progress()),
-                waiting.map(RolloutBodies::waiting));
+        return RolloutTargetDto.withRolloutId(rollout.uuid())
+                .agentId(target.agent().uuid())
+                .hostname(present(target.hostName()))
+                .wave(target.wave())
+                .status(state.status().text())
+                .fromRef(present(target.refs().from()))
+                .toRef(target.refs().to())
+                .attempts(state.attempt())
+                .startedAt(state.startedAt())
+                .verifiedAt(state.verifiedAt())
+                .finishedAt(state.finishedAt())
+                .reason(present(state.reason()))
+                .lastError(present(state.message()))
+                .executorRef(state.executorReference())
+                .updatedAt(target.updatedAt())
+                .progress(progress(target.progress()))
+                .waiting(waiting.map(RolloutBodies::waiting));
     }
 
     /** A replica of a newer version may have written more than this one knows. */
@@ -70,18 +69,21 @@ final class TargetBodies {
         JsonObject progress = JsonObject.ofStored(stored, "the progress of a target");
         OptionalLong percent = progress.optionalInteger("downloadPercent", 0, 100);
         return Optional.of(
-                new RolloutProgressDto(
-                        progress.text("phase"),
-                        progress.text("source"),
-                        progress.optionalText("fromVersion"),
-                        progress.optionalText("toVersion"),
-                        percent.isPresent()
-                                ? Optional.of(Math.toIntExact(percent.getAsLong()))
-                                : Optional.empty(),
-                        progress.optionalText("error"),
-                        Math.toIntExact(progress.integer("attempt", 0, Integer.MAX_VALUE)),
-                        Instant.parse(progress.text("updatedAt")),
-                        progress.objects("steps").stream().map(TargetBodies::step).toList()));
+                RolloutProgressDto.withPhase(progress.text("phase"))
+                        .source(progress.text("source"))
+                        .fromVersion(progress.optionalText("fromVersion"))
+                        .toVersion(progress.optionalText("toVersion"))
+                        .downloadPercent(
+                                percent.isPresent()
+                                        ? Optional.of(Math.toIntExact(percent.getAsLong()))
+                                        : Optional.empty())
+                        .error(progress.optionalText("error"))
+                        .attempt(Math.toIntExact(progress.integer("attempt", 0, Integer.MAX_VALUE)))
+                        .updatedAt(Instant.parse(progress.text("updatedAt")))
+                        .steps(
+                                progress.objects("steps").stream()
+                                        .map(TargetBodies::step)
+                                        .toList()));
     }
 
     private static RolloutStepDto step(JsonObject step) {
@@ -95,16 +97,17 @@ final class TargetBodies {
 
     static RolloutEventDto event(NumberedEvent numbered, Map<String, String> names) {
         RolloutEvent event = numbered.event();
-        return new RolloutEventDto(
-                numbered.number(),
-                event.at(),
-                event.type(),
-                event.severity(),
-                event.text(),
-                event.actor(),
-                Optional.ofNullable(names.get(event.actor())),
-                event.wave(),
-                event.agent().map(AgentId::uuid),
-                Optional.of(event.details()).filter(details -> !details.entries().isEmpty()));
+        return RolloutEventDto.withId(numbered.number())
+                .time(event.at())
+                .type(event.type())
+                .severity(event.severity())
+                .message(event.text())
+                .actor(event.actor())
+                .actorName(Optional.ofNullable(names.get(event.actor())))
+                .wave(event.wave())
+                .agentId(event.agent().map(AgentId::uuid))
+                .details(
+                        Optional.of(event.details())
+                                .filter(details -> !details.entries().isEmpty()));
     }
 }

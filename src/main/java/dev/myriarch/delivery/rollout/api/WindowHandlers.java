@@ -151,18 +151,19 @@ public final class WindowHandlers {
         String zone = row.zone();
         WindowCalendar calendar = WindowCalendar.of(policy, zone, now);
         WindowCalendar.Answer answer = WindowCalendar.at(policy, zone, at);
-        return new ZoneWindowsDto(
-                policy.source().name(),
-                row.policy().fleets(),
-                zone,
-                row.agents(),
-                row.waiting(),
-                answer.text().isEmpty(),
-                answer.text(),
-                answer.text().flatMap(_ -> answer.next()),
-                calendar.days(),
-                calendar.spans().stream()
-                        .map(span -> new WindowSpanDto(span.from(), span.to(), span.freeze()))
-                        .toList());
+        return ZoneWindowsDto.withPolicy(policy.source().name())
+                .fleets(row.policy().fleets())
+                .timezone(zone)
+                .agents(row.agents())
+                .waiting(row.waiting())
+                .mayStart(answer.text().isEmpty())
+                .obstacle(answer.text())
+                .next(answer.text().flatMap(_ -> answer.next()))
+                .days(calendar.days())
+                .spans(
+                        calendar.spans().stream()
+                                .map(span ->
+                                        new WindowSpanDto(span.from(), span.to(), span.freeze()))
+                                .toList());
     }
 }

@@ -54,19 +54,19 @@ public record TemporaryChangeHandlers(
         Request wanted = read(request);
         Plan plan = changes.plan(agent, request.required(Principal.class), wanted);
         return ApiResponse.json(
-                new TemporaryChangePlanDto(
-                                plan.obstacle().isEmpty(),
+                TemporaryChangePlanDto.withAllowed(plan.obstacle().isEmpty())
+                        .obstacle(
                                 plan.obstacle()
                                         .map(each ->
                                                 new TemporaryChangeObstacleDto(
                                                         each.code(),
                                                         each.reason(),
-                                                        each.isForceable())),
-                                plan.warnings(),
-                                GoDuration.format(wanted.duration()),
-                                plan.terms().maxRecords(),
-                                TemporaryChange.MAX_BYTES,
-                                plan.terms().oneIn())
+                                                        each.isForceable())))
+                        .warnings(plan.warnings())
+                        .duration(GoDuration.format(wanted.duration()))
+                        .maxRecords(plan.terms().maxRecords())
+                        .maxBytes(TemporaryChange.MAX_BYTES)
+                        .oneIn(plan.terms().oneIn())
                         .toValue());
     }
 
@@ -181,39 +181,38 @@ public record TemporaryChangeHandlers(
         Optional<Probe.Tap> tap =
                 terms.probe() instanceof Probe.Tap found ? Optional.of(found) : Optional.empty();
         Optional<TemporaryChange.Finish> finish = change.progress().finish();
-        return new TemporaryChangeDto(
-                change.id(),
-                change.agent().uuid(),
-                terms.probe().kind(),
-                tap.map(Probe.Tap::pipeline),
-                tap.map(Probe.Tap::signal),
-                tap.map(Probe.Tap::position),
-                change.progress().state().text(),
-                finish.map(each -> each.outcome().text()),
-                finish.map(TemporaryChange.Finish::message).orElse(""),
-                change.requester().name(),
-                terms.createdAt(),
-                terms.endsAt(),
-                terms.oneIn(),
-                change.progress().records(),
-                change.progress().bytes(),
-                terms.maxRecords(),
-                TemporaryChange.MAX_BYTES,
-                change.host().isPresent(),
-                Optional.of(change.host().waitsFor()).filter(text -> !text.isEmpty()),
-                tap.map(_ -> change.progress().count().missing()),
-                tap.map(_ -> change.progress().count().state().text()));
+        return TemporaryChangeDto.withId(change.id())
+                .agentId(change.agent().uuid())
+                .kind(terms.probe().kind())
+                .pipeline(tap.map(Probe.Tap::pipeline))
+                .signal(tap.map(Probe.Tap::signal))
+                .position(tap.map(Probe.Tap::position))
+                .state(change.progress().state().text())
+                .outcome(finish.map(each -> each.outcome().text()))
+                .message(finish.map(TemporaryChange.Finish::message).orElse(""))
+                .requestedBy(change.requester().name())
+                .createdAt(terms.createdAt())
+                .endsAt(terms.endsAt())
+                .oneIn(terms.oneIn())
+                .records(change.progress().records())
+                .bytes(change.progress().bytes())
+                .maxRecords(terms.maxRecords())
+                .maxBytes(TemporaryChange.MAX_BYTES)
+                .onHost(change.host().isPresent())
+                .removalWaitsFor(
+                        Optional.of(change.host().waitsFor()).filter(text -> !text.isEmpty()))
+                .missingRecords(tap.map(_ -> change.progress().count().missing()))
+                .missingCount(tap.map(_ -> change.progress().count().state().text()));
     }
 
     static SampledRecordDto body(SampledRecord.Numbered numbered) {
         SampledRecord record = numbered.record();
-        return new SampledRecordDto(
-                numbered.sequence(),
-                record.bytes(),
-                record.items(),
-                object(record.resource()),
-                object(record.scope()),
-                object(record.record()));
+        return SampledRecordDto.withSequence(numbered.sequence())
+                .bytes(record.bytes())
+                .items(record.items())
+                .resource(object(record.resource()))
+                .scope(object(record.scope()))
+                .record(object(record.record()));
     }
 
     private static Value.Mapping object(Value value) {

@@ -62,23 +62,25 @@ public final class ExecutorHandlers {
                     case Executor.Awx awx -> awx.url();
                     case Executor.GitopsPr request -> request.forge().apiUrl();
                 };
-        return new ExecutorSummaryDto(
-                executor.name(),
-                executor.target().type(),
-                Optional.of(executor.meta().description()).filter(text -> !text.isEmpty()),
-                host(URI.create(url)),
-                new SourceRefDto(
-                        executor.meta().origin().file(),
-                        Optional.of(executor.meta().origin().line()),
-                        snapshot.revision()),
-                snapshot.fleets().stream()
-                        .filter(fleet ->
-                                fleet.updates()
-                                        .executorReference()
-                                        .equals(Optional.of(executor.name())))
-                        .map(Fleet::name)
-                        .filter(scope::sees)
-                        .toList());
+        return ExecutorSummaryDto.withName(executor.name())
+                .type(executor.target().type())
+                .description(
+                        Optional.of(executor.meta().description()).filter(text -> !text.isEmpty()))
+                .target(host(URI.create(url)))
+                .source(
+                        new SourceRefDto(
+                                executor.meta().origin().file(),
+                                Optional.of(executor.meta().origin().line()),
+                                snapshot.revision()))
+                .usedBy(
+                        snapshot.fleets().stream()
+                                .filter(fleet ->
+                                        fleet.updates()
+                                                .executorReference()
+                                                .equals(Optional.of(executor.name())))
+                                .map(Fleet::name)
+                                .filter(scope::sees)
+                                .toList());
     }
 
     /** Paths of webhooks are often secrets. */

@@ -37,40 +37,49 @@ public final class VersionBodies {
             Map<String, String> names) {
         Fleet fleet = state.fleet();
         Optional<Unavailable> unavailable = ChoiceRules.obstacle(state);
-        return new FleetVersionOptionsDto(
-                fleet.name(),
-                fleet.collector().distribution(),
-                unavailable.isEmpty(),
-                unavailable.map(each -> each.obstacle().code()),
-                unavailable.map(Unavailable::text),
-                target(fleet, state.target(), names),
-                fleet.updates().executor().text(),
-                fleet.updates().selection().rolloutPolicy().orElse(fleet.updates().versionPolicy()),
-                rollout,
-                VersionOption.of(state).stream().map(each -> option(state, each, impact)).toList(),
-                platforms(state));
+        return FleetVersionOptionsDto.withFleet(fleet.name())
+                .distribution(fleet.collector().distribution())
+                .allowed(unavailable.isEmpty())
+                .notAllowedCode(unavailable.map(each -> each.obstacle().code()))
+                .notAllowedReason(unavailable.map(Unavailable::text))
+                .target(target(fleet, state.target(), names))
+                .executor(fleet.updates().executor().text())
+                .versionPolicy(
+                        fleet.updates()
+                                .selection()
+                                .rolloutPolicy()
+                                .orElse(fleet.updates().versionPolicy()))
+                .activeRollout(rollout)
+                .options(
+                        VersionOption.of(state).stream()
+                                .map(each -> option(state, each, impact))
+                                .toList())
+                .platforms(platforms(state));
     }
 
     private static VersionOptionDto option(
             FleetState state, VersionOption option, ChangeImpact impact) {
         SemanticVersion version = option.version();
-        return new VersionOptionDto(
-                version.toString(),
-                option.refusal().isEmpty(),
-                option.refusal().map(each -> each.reason().code()),
-                option.refusal().map(Refusal::text),
-                option.release().isPresent(),
-                version.isPrerelease(),
-                option.isLatest(),
-                state.target().version().filter(version::equals).isPresent(),
-                state.fleet().collector().version().filter(version::equals).isPresent(),
-                option.isDowngrade(),
-                option.release().map(each -> each.publication().publishedAt()),
-                option.agents(),
-                option.breaking().size(),
-                option.breaking().stream().filter(each -> impact.of(each).agents() > 0).count(),
-                option.deprecations(),
-                Optional.of(option.changelogMissing()));
+        return VersionOptionDto.withVersion(version.toString())
+                .selectable(option.refusal().isEmpty())
+                .reasonCode(option.refusal().map(each -> each.reason().code()))
+                .reason(option.refusal().map(Refusal::text))
+                .known(option.release().isPresent())
+                .prerelease(version.isPrerelease())
+                .isLatest(option.isLatest())
+                .isCurrentTarget(state.target().version().filter(version::equals).isPresent())
+                .isGitVersion(
+                        state.fleet().collector().version().filter(version::equals).isPresent())
+                .isDowngrade(option.isDowngrade())
+                .publishedAt(option.release().map(each -> each.publication().publishedAt()))
+                .agentsToUpdate(option.agents())
+                .breakingCount(option.breaking().size())
+                .breakingUsedCount(
+                        option.breaking().stream()
+                                .filter(each -> impact.of(each).agents() > 0)
+                                .count())
+                .deprecationCount(option.deprecations())
+                .changelogMissing(Optional.of(option.changelogMissing()));
     }
 
     private static List<PlatformCountDto> platforms(FleetState state) {
@@ -98,42 +107,42 @@ public final class VersionBodies {
     private static FleetVersionTargetDto target(
             Fleet fleet, VersionTarget target, Map<String, String> names) {
         Fleet.Selection frame = fleet.updates().selection();
-        return new FleetVersionTargetDto(
-                target.version().map(SemanticVersion::toString),
-                target.source().text(),
-                fleet.collector().version().map(SemanticVersion::toString),
-                frame.enabled(),
-                frame.enabled() ? Optional.of(frame(frame)) : Optional.empty(),
-                target.selection().map(each -> selection(each, names)));
+        return FleetVersionTargetDto.withVersion(target.version().map(SemanticVersion::toString))
+                .source(target.source().text())
+                .gitVersion(fleet.collector().version().map(SemanticVersion::toString))
+                .selectionEnabled(frame.enabled())
+                .frame(frame.enabled() ? Optional.of(frame(frame)) : Optional.empty())
+                .selection(target.selection().map(each -> selection(each, names)));
     }
 
     private static VersionSelectionSpecDto frame(Fleet.Selection frame) {
-        return new VersionSelectionSpecDto(
-                frame.enabled(),
-                frame.range().map(Object::toString),
-                frame.versions().isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(
-                                frame.versions().stream().map(SemanticVersion::toString).toList()),
-                frame.allowDowngrade(),
-                frame.requireReason(),
-                frame.rolloutPolicy());
+        return VersionSelectionSpecDto.withEnabled(frame.enabled())
+                .versionRange(frame.range().map(Object::toString))
+                .versions(
+                        frame.versions().isEmpty()
+                                ? Optional.empty()
+                                : Optional.of(
+                                        frame.versions().stream()
+                                                .map(SemanticVersion::toString)
+                                                .toList()))
+                .allowDowngrade(frame.allowDowngrade())
+                .requireReason(frame.requireReason())
+                .rolloutPolicy(frame.rolloutPolicy());
     }
 
     private static FleetVersionSelectionDto selection(
             VersionSelection selection, Map<String, String> names) {
-        return new FleetVersionSelectionDto(
-                selection.fleet(),
-                selection.version().toString(),
-                selection.invalid().isPresent() ? "invalidated" : "active",
-                selection.invalid().map(VersionSelection.Invalid::reason),
-                selection.gitTarget().map(SemanticVersion::toString),
-                Optional.of(selection.revision()),
-                selection.choice().by(),
-                Optional.ofNullable(names.get(selection.choice().by())),
-                selection.choice().at(),
-                Optional.of(selection.choice().reason()).filter(text -> !text.isEmpty()),
-                selection.planned().flatMap(VersionSelection.Planned::rollout),
-                selection.planned().map(VersionSelection.Planned::at));
+        return FleetVersionSelectionDto.withFleet(selection.fleet())
+                .version(selection.version().toString())
+                .state(selection.invalid().isPresent() ? "invalidated" : "active")
+                .stateReason(selection.invalid().map(VersionSelection.Invalid::reason))
+                .gitVersion(selection.gitTarget().map(SemanticVersion::toString))
+                .gitCommit(Optional.of(selection.revision()))
+                .selectedBy(selection.choice().by())
+                .selectedByName(Optional.ofNullable(names.get(selection.choice().by())))
+                .selectedAt(selection.choice().at())
+                .reason(Optional.of(selection.choice().reason()).filter(text -> !text.isEmpty()))
+                .rolloutId(selection.planned().flatMap(VersionSelection.Planned::rollout))
+                .plannedAt(selection.planned().map(VersionSelection.Planned::at));
     }
 }

@@ -27,26 +27,26 @@ final class ArtifactBodies {
                 artifact.state() instanceof State.Failed(String error, boolean refused) && refused
                         ? Optional.of(error)
                         : Optional.empty();
-        return new ArtifactDto(
-                artifact.id().uuid(),
-                key.distribution(),
-                key.version().toString(),
-                key.os(),
-                key.arch(),
-                ReleasedFile.format(artifact.fileName()),
-                artifact.fileName(),
-                ready.map(State.Ready::bytes).orElse(0L),
-                ready.map(State.Ready::sha256),
-                ready.map(State.Ready::verified).orElse(false),
-                ready.map(State.Ready::signer).filter(signer -> !signer.isEmpty()),
-                refusal,
-                artifact.sourceUrl(),
-                status(artifact),
-                error(artifact.state()),
-                artifact.createdAt(),
-                artifact.updatedAt(),
-                artifact.usedAt(),
-                fleets);
+        return ArtifactDto.withId(artifact.id().uuid())
+                .distribution(key.distribution())
+                .version(key.version().toString())
+                .os(key.os())
+                .arch(key.arch())
+                .format(ReleasedFile.format(artifact.fileName()))
+                .filename(artifact.fileName())
+                .size(ready.map(State.Ready::bytes).orElse(0L))
+                .sha256(ready.map(State.Ready::sha256))
+                .signatureVerified(ready.map(State.Ready::verified).orElse(false))
+                .signatureIdentity(
+                        ready.map(State.Ready::signer).filter(signer -> !signer.isEmpty()))
+                .verificationError(refusal)
+                .sourceUrl(artifact.sourceUrl())
+                .status(status(artifact))
+                .error(error(artifact.state()))
+                .createdAt(artifact.createdAt())
+                .updatedAt(artifact.updatedAt())
+                .lastUsedAt(artifact.usedAt())
+                .fleets(fleets);
     }
 
     static String status(Artifact artifact) {
@@ -71,14 +71,14 @@ final class ArtifactBodies {
         return new DistributionListDto(
                 distributions.all().stream()
                         .map(each ->
-                                new DistributionDto(
-                                        each.name(),
-                                        each.binary(),
-                                        each.isBuiltIn(),
-                                        each.source(),
-                                        each.verification().text(),
-                                        Optional.of(each.signer().name())
-                                                .filter(signer -> !signer.isEmpty())))
+                                DistributionDto.withName(each.name())
+                                        .binary(each.binary())
+                                        .builtIn(each.isBuiltIn())
+                                        .source(each.source())
+                                        .verification(each.verification().text())
+                                        .signer(
+                                                Optional.of(each.signer().name())
+                                                        .filter(signer -> !signer.isEmpty())))
                         .toList());
     }
 }

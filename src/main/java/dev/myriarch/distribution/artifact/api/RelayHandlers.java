@@ -60,21 +60,21 @@ public final class RelayHandlers {
 
     private RelayDto body(Relay relay, Map<String, Artifact.Key> known) {
         Relay.Archives archives = relay.archives();
-        return new RelayDto(
-                relay.id().uuid(),
-                relay.hostName(),
-                relay.site(),
-                relay.url(),
-                relay.online(),
-                rule.uses(relay),
-                archives.heldBytes(),
-                archives.loadedBytes(),
-                archives.servedBytes(),
-                archives.savedBytes(),
-                archives.held().entrySet().stream()
-                        .sorted(Map.Entry.comparingByKey())
-                        .map(held -> archive(held.getKey(), held.getValue(), known))
-                        .toList());
+        return RelayDto.withAgentId(relay.id().uuid())
+                .hostName(relay.hostName())
+                .site(relay.site())
+                .url(relay.url())
+                .online(relay.online())
+                .used(rule.uses(relay))
+                .heldBytes(archives.heldBytes())
+                .loadedBytes(archives.loadedBytes())
+                .servedBytes(archives.servedBytes())
+                .savedBytes(archives.savedBytes())
+                .archives(
+                        archives.held().entrySet().stream()
+                                .sorted(Map.Entry.comparingByKey())
+                                .map(held -> archive(held.getKey(), held.getValue(), known))
+                                .toList());
     }
 
     private static RelayedArchiveDto archive(

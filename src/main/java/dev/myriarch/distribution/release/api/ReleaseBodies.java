@@ -63,18 +63,19 @@ final class ReleaseBodies {
             Impact impact =
                     impacts.getOrDefault(
                             change, new Impact(ChangeImpact.Scope.GENERAL, 0, List.of()));
-            return new ReleaseChangeDto(
-                    release.version().toString(),
-                    change.component(),
-                    change.text(),
-                    change.issues().stream()
-                            .map(number ->
-                                    new ReleaseIssueDto(
-                                            number, forge(release, change) + "/issues/" + number))
-                            .toList(),
-                    impact.scope().text(),
-                    impact.agents(),
-                    impact.uses().stream().map(this::use).toList());
+            return ReleaseChangeDto.withVersion(release.version().toString())
+                    .component(change.component())
+                    .text(change.text())
+                    .issues(
+                            change.issues().stream()
+                                    .map(number ->
+                                            new ReleaseIssueDto(
+                                                    number,
+                                                    forge(release, change) + "/issues/" + number))
+                                    .toList())
+                    .scope(impact.scope().text())
+                    .agents(impact.agents())
+                    .usedBy(impact.uses().stream().map(this::use).toList());
         }
 
         private ComponentUseDto use(Use use) {
@@ -98,67 +99,67 @@ final class ReleaseBodies {
 
     static ReleaseSummaryDto summary(Release release, boolean isLatest) {
         List<Release.Asset> programs = release.programs();
-        return new ReleaseSummaryDto(
-                release.distribution(),
-                release.version().toString(),
-                release.isPrerelease(),
-                release.publication().publishedAt(),
-                isLatest,
-                release.changes(ChangeKind.BREAKING).size(),
-                release.changes(ChangeKind.DEPRECATION).size(),
-                release.changelogProblem(),
-                programs.size(),
-                (int) programs.stream().filter(Release.Asset::isComplete).count(),
-                release.foundAt(),
-                release.acknowledged().map(Release.Acknowledgement::by),
-                release.acknowledged().map(Release.Acknowledgement::at));
+        return ReleaseSummaryDto.withDistribution(release.distribution())
+                .version(release.version().toString())
+                .prerelease(release.isPrerelease())
+                .publishedAt(release.publication().publishedAt())
+                .isLatest(isLatest)
+                .breakingCount(release.changes(ChangeKind.BREAKING).size())
+                .deprecationCount(release.changes(ChangeKind.DEPRECATION).size())
+                .changelogProblem(release.changelogProblem())
+                .platforms(programs.size())
+                .completePlatforms(
+                        (int) programs.stream().filter(Release.Asset::isComplete).count())
+                .detectedAt(release.foundAt())
+                .acknowledgedBy(release.acknowledged().map(Release.Acknowledgement::by))
+                .acknowledgedAt(release.acknowledged().map(Release.Acknowledgement::at));
     }
 
     /**
      * @param names of principals by their references
      */
     static ReleaseDto release(Release release, Impacts impacts, Map<String, String> names) {
-        return new ReleaseDto(
-                release.distribution(),
-                release.version().toString(),
-                release.publication().tag(),
-                release.publication().publishedAt(),
-                release.isPrerelease(),
-                release.publication().url(),
-                impacts.of(release, ChangeKind.BREAKING),
-                impacts.of(release, ChangeKind.DEPRECATION),
-                release.changelogProblem(),
-                release.assets().stream().map(ReleaseBodies::asset).toList(),
-                release.foundAt(),
-                release.acknowledged().map(Release.Acknowledgement::by),
-                release.acknowledged().map(each -> names.get(each.by())),
-                release.acknowledged().map(Release.Acknowledgement::at));
+        return ReleaseDto.withDistribution(release.distribution())
+                .version(release.version().toString())
+                .tag(release.publication().tag())
+                .publishedAt(release.publication().publishedAt())
+                .prerelease(release.isPrerelease())
+                .htmlUrl(release.publication().url())
+                .breakingChanges(impacts.of(release, ChangeKind.BREAKING))
+                .deprecations(impacts.of(release, ChangeKind.DEPRECATION))
+                .changelogProblem(release.changelogProblem())
+                .assets(release.assets().stream().map(ReleaseBodies::asset).toList())
+                .detectedAt(release.foundAt())
+                .acknowledgedBy(release.acknowledged().map(Release.Acknowledgement::by))
+                .acknowledgedByName(release.acknowledged().map(each -> names.get(each.by())))
+                .acknowledgedAt(release.acknowledged().map(Release.Acknowledgement::at));
     }
 
     private static ReleaseAssetDto asset(Release.Asset asset) {
-        return new ReleaseAssetDto(
-                asset.name(),
-                asset.os(),
-                asset.arch(),
-                asset.format(),
-                asset.url(),
-                asset.size(),
-                asset.hasChecksum(),
-                asset.hasSignature());
+        return ReleaseAssetDto.withName(asset.name())
+                .os(asset.os())
+                .arch(asset.arch())
+                .format(asset.format())
+                .url(asset.url())
+                .size(asset.size())
+                .hasChecksum(asset.hasChecksum())
+                .hasSignature(asset.hasSignature());
     }
 
     static ReleaseSourceDto source(ReleaseHandlers.Source source, SourceState state) {
-        return new ReleaseSourceDto(
-                source.enabled(),
-                source.name(),
-                state.triedAt(),
-                state.succeededAt(),
-                state.failingSince(),
-                state.problem(),
-                state.nextAt(),
-                state.rateLimit()
-                        .map(limit ->
-                                new ReleaseRateLimitDto(
-                                        limit.limit(), limit.remaining(), limit.resetAt())));
+        return ReleaseSourceDto.withEnabled(source.enabled())
+                .name(source.name())
+                .checkedAt(state.triedAt())
+                .succeededAt(state.succeededAt())
+                .failingSince(state.failingSince())
+                .problem(state.problem())
+                .nextCheckAt(state.nextAt())
+                .rateLimit(
+                        state.rateLimit()
+                                .map(limit ->
+                                        new ReleaseRateLimitDto(
+                                                limit.limit(),
+                                                limit.remaining(),
+                                                limit.resetAt())));
     }
 }

@@ -239,19 +239,21 @@ public final class ReleaseHandlers {
                 withdrawnAt.isPresent()
                         ? new Behind(List.of(), 0, List.of())
                         : fleets.behind().apply(release, scope);
-        return new ReleaseDetailDto(
-                ReleaseBodies.release(release, impacts(List.of(release), scope), names(release)),
-                isNewest(release, stores.releases().newestStable(release.distribution())),
-                behind.fleets(),
-                behind.agents(),
-                """
-                spec:
-                  collector:
-                    version: "%s"
-                """
-                        .formatted(release.version()),
-                behind.updatable(),
-                withdrawnAt);
+        return ReleaseDetailDto.withRelease(
+                        ReleaseBodies.release(
+                                release, impacts(List.of(release), scope), names(release)))
+                .isLatest(isNewest(release, stores.releases().newestStable(release.distribution())))
+                .fleetsBehind(behind.fleets())
+                .agentsBehind(behind.agents())
+                .gitopsSnippet(
+                        """
+                        spec:
+                          collector:
+                            version: "%s"
+                        """
+                                .formatted(release.version()))
+                .updatableFleets(behind.updatable())
+                .withdrawnAt(withdrawnAt);
     }
 
     private Map<String, String> names(Release release) {
@@ -274,13 +276,13 @@ public final class ReleaseHandlers {
                         .toList();
         ReleaseBodies.Impacts impacts = impacts(between, scope(request));
         return ApiResponse.json(
-                new VersionComparisonDto(
-                                distribution,
-                                from.toString(),
-                                to.toString(),
-                                between.stream().map(each -> each.version().toString()).toList(),
-                                changes(between, impacts, ChangeKind.BREAKING),
-                                changes(between, impacts, ChangeKind.DEPRECATION),
+                VersionComparisonDto.withDistribution(distribution)
+                        .from(from.toString())
+                        .to(to.toString())
+                        .versions(between.stream().map(each -> each.version().toString()).toList())
+                        .breakingChanges(changes(between, impacts, ChangeKind.BREAKING))
+                        .deprecations(changes(between, impacts, ChangeKind.DEPRECATION))
+                        .problems(
                                 between.stream()
                                         .flatMap(each -> each.changelogProblem().stream())
                                         .distinct()

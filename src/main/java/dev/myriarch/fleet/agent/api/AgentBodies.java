@@ -95,51 +95,54 @@ final class AgentBodies {
 
     static AgentSummaryPageDto page(
             AgentPage page, Surroundings around, Collection<String> warnings, long unsearched) {
-        return new AgentSummaryPageDto(
-                page.items().stream().map(agent -> summary(agent, around)).toList(),
-                page.total(),
-                page.limit(),
-                page.offset(),
-                unlessEmpty(warnings),
-                Optional.of(unsearched).filter(count -> count > 0));
+        return AgentSummaryPageDto.withItems(
+                        page.items().stream().map(agent -> summary(agent, around)).toList())
+                .total(page.total())
+                .limit(page.limit())
+                .offset(page.offset())
+                .warnings(unlessEmpty(warnings))
+                .unsearched(Optional.of(unsearched).filter(count -> count > 0));
     }
 
     static AgentSummaryDto summary(Agent agent, Surroundings around) {
         AgentStanding standing = around.standing(agent);
         Description description = agent.description();
         Optional<Boolean> healthy = agent.reported().healthy();
-        return new AgentSummaryDto(
-                agent.id().uuid(),
-                agent.kind().text(),
-                description.hostName(),
-                description.serviceName(),
-                description.version(),
-                around.outdated().includes(agent),
-                description.osType(),
-                description.attribute("host.arch"),
-                ReportedBodies.status(agent.connection()),
-                agent.connection().lastSeenAt(),
-                agent.createdAt(),
-                healthy,
-                healthy.filter(_ -> agent.connection().online())
-                        .map(well -> well ? "healthy" : "unhealthy")
-                        .orElse("unknown"),
-                agent.assignment().fleet(),
-                agent.assignment().sync(),
-                proofOf(agent).result(),
-                standing.state().text(),
-                standing.health().text(),
-                standing.sync().text(),
-                agent.isRevoked() ? Optional.of(true) : Optional.empty(),
-                standing.isQueued() ? Optional.of(true) : Optional.empty(),
-                around.stopped().containsKey(agent.id()) ? Optional.of(true) : Optional.empty(),
-                standing.updater(),
-                agent.assignment().targetVersion(),
-                site(description),
-                new TreeMap<>(description.labels()),
-                agent.links().updater().isPresent(),
-                cause(agent, around),
-                Optional.ofNullable(around.revisions().get(agent.id())));
+        return AgentSummaryDto.withId(agent.id().uuid())
+                .kind(agent.kind().text())
+                .hostname(description.hostName())
+                .serviceName(description.serviceName())
+                .version(description.version())
+                .outdated(around.outdated().includes(agent))
+                .osType(description.osType())
+                .arch(description.attribute("host.arch"))
+                .status(ReportedBodies.status(agent.connection()))
+                .lastSeenAt(agent.connection().lastSeenAt())
+                .firstSeenAt(agent.createdAt())
+                .healthy(healthy)
+                .health(
+                        healthy.filter(_ -> agent.connection().online())
+                                .map(well -> well ? "healthy" : "unhealthy")
+                                .orElse("unknown"))
+                .fleetName(agent.assignment().fleet())
+                .configSync(agent.assignment().sync())
+                .configProof(proofOf(agent).result())
+                .state(standing.state().text())
+                .healthState(standing.health().text())
+                .syncState(standing.sync().text())
+                .revoked(agent.isRevoked() ? Optional.of(true) : Optional.empty())
+                .queued(standing.isQueued() ? Optional.of(true) : Optional.empty())
+                .rolloutStopped(
+                        around.stopped().containsKey(agent.id())
+                                ? Optional.of(true)
+                                : Optional.empty())
+                .updater(standing.updater())
+                .targetVersion(agent.assignment().targetVersion())
+                .site(site(description))
+                .labels(new TreeMap<>(description.labels()))
+                .hasUpdater(agent.links().updater().isPresent())
+                .cause(cause(agent, around))
+                .revisionStatus(Optional.ofNullable(around.revisions().get(agent.id())));
     }
 
     static Optional<String> cause(Agent agent, Surroundings around) {
@@ -176,27 +179,26 @@ final class AgentBodies {
             List<ActionDto> actions,
             Optional<String> afterDeletion,
             Optional<RevisionChoiceDto> revision) {
-        return new AgentDetailDto(
-                ReportedBodies.agent(agent, partner),
-                summary(agent, around),
-                agent.assignment().sync(),
-                around.outdated().includes(agent),
-                around.outdated().newestFor(agent).map(SemanticVersion::toString),
-                Capabilities.names(agent.description().capabilities()),
-                targets,
-                partner.map(linked -> summary(linked, around)),
-                UpdaterBodies.isActive(agent, partner),
-                proofOf(agent),
-                ReportedBodies.present(agent.links().refusal()),
-                UpdaterBodies.attempt(agent, partner),
-                agent.upkeep().restartRequested(),
-                agent.upkeep().resyncRequested(),
-                agent.upkeep().conflict().map(AgentBodies::conflict),
-                actions,
-                afterDeletion,
-                FailureBodies.failure(agent),
-                FailureBodies.advice(agent, around.standing(agent)),
-                revision);
+        return AgentDetailDto.withAgent(ReportedBodies.agent(agent, partner))
+                .summary(summary(agent, around))
+                .configSync(agent.assignment().sync())
+                .outdated(around.outdated().includes(agent))
+                .latestVersion(around.outdated().newestFor(agent).map(SemanticVersion::toString))
+                .capabilityNames(Capabilities.names(agent.description().capabilities()))
+                .activeRolloutTargets(targets)
+                .linkedAgent(partner.map(linked -> summary(linked, around)))
+                .activeUpdater(UpdaterBodies.isActive(agent, partner))
+                .proof(proofOf(agent))
+                .linkRefusal(ReportedBodies.present(agent.links().refusal()))
+                .update(UpdaterBodies.attempt(agent, partner))
+                .restartRequestedAt(agent.upkeep().restartRequested())
+                .resyncRequestedAt(agent.upkeep().resyncRequested())
+                .identityConflict(agent.upkeep().conflict().map(AgentBodies::conflict))
+                .actions(actions)
+                .afterDeletion(afterDeletion)
+                .configFailure(FailureBodies.failure(agent))
+                .advice(FailureBodies.advice(agent, around.standing(agent)))
+                .revisionChoice(revision);
     }
 
     /**
@@ -272,14 +274,15 @@ final class AgentBodies {
 
     static AgentEventDto event(AgentStore.StoredEvent stored) {
         AgentEvent event = stored.event();
-        return new AgentEventDto(
-                stored.id(),
-                event.agent().uuid(),
-                event.at(),
-                event.type(),
-                event.severity(),
-                event.text(),
-                Optional.of(event.details()).filter(details -> !details.entries().isEmpty()));
+        return AgentEventDto.withId(stored.id())
+                .agentId(event.agent().uuid())
+                .time(event.at())
+                .type(event.type())
+                .severity(event.severity())
+                .message(event.text())
+                .details(
+                        Optional.of(event.details())
+                                .filter(details -> !details.entries().isEmpty()));
     }
 
     /** Agents of a fleet together; the fleet with the worst agent first. */
@@ -292,25 +295,31 @@ final class AgentBodies {
                 heatmap.total(),
                 fleets.entrySet().stream()
                         .map(fleet ->
-                                new AgentHeatmapFleetDto(
-                                        fleet.getKey(),
-                                        fleet.getValue().stream()
-                                                .map(cell -> cell.id().uuid())
-                                                .toList(),
-                                        fleet.getValue().stream()
-                                                .map(AgentHeatmap.Cell::hostName)
-                                                .toList(),
-                                        fleet.getValue().stream()
-                                                .map(cell -> cell.state().text())
-                                                .toList(),
-                                        fleet.getValue().stream()
-                                                .map(cell -> cell.health().text())
-                                                .toList(),
-                                        Optional.of(
-                                                        fleet.getValue().stream()
-                                                                .map(AgentHeatmap.Cell::isQueued)
-                                                                .toList())
-                                                .filter(each -> each.contains(true))))
+                                AgentHeatmapFleetDto.withFleet(fleet.getKey())
+                                        .ids(
+                                                fleet.getValue().stream()
+                                                        .map(cell -> cell.id().uuid())
+                                                        .toList())
+                                        .hostnames(
+                                                fleet.getValue().stream()
+                                                        .map(AgentHeatmap.Cell::hostName)
+                                                        .toList())
+                                        .states(
+                                                fleet.getValue().stream()
+                                                        .map(cell -> cell.state().text())
+                                                        .toList())
+                                        .healthStates(
+                                                fleet.getValue().stream()
+                                                        .map(cell -> cell.health().text())
+                                                        .toList())
+                                        .queued(
+                                                Optional.of(
+                                                                fleet.getValue().stream()
+                                                                        .map(
+                                                                                AgentHeatmap.Cell
+                                                                                        ::isQueued)
+                                                                        .toList())
+                                                        .filter(each -> each.contains(true))))
                         .toList());
     }
 
@@ -319,24 +328,23 @@ final class AgentBodies {
     }
 
     static AgentFacetsDto facets(AgentFacets facets, Collection<String> warnings) {
-        return new AgentFacetsDto(
-                facets.total(),
-                counts(facets, "status"),
-                counts(facets, "health"),
-                counts(facets, "kind"),
-                counts(facets, "version"),
-                counts(facets, "fleet"),
-                counts(facets, "osType"),
-                counts(facets, "site.type"),
-                counts(facets, "site.country"),
-                counts(facets, "configSync"),
-                counts(facets, "configProof"),
-                counts(facets, "state"),
-                counts(facets, "healthState"),
-                counts(facets, "syncState"),
-                counts(facets, "cause"),
-                counts(facets, "updater"),
-                unlessEmpty(warnings));
+        return AgentFacetsDto.withTotal(facets.total())
+                .status(counts(facets, "status"))
+                .health(counts(facets, "health"))
+                .kinds(counts(facets, "kind"))
+                .versions(counts(facets, "version"))
+                .fleets(counts(facets, "fleet"))
+                .osTypes(counts(facets, "osType"))
+                .siteTypes(counts(facets, "site.type"))
+                .countries(counts(facets, "site.country"))
+                .configSync(counts(facets, "configSync"))
+                .configProof(counts(facets, "configProof"))
+                .states(counts(facets, "state"))
+                .healthStates(counts(facets, "healthState"))
+                .syncStates(counts(facets, "syncState"))
+                .causes(counts(facets, "cause"))
+                .updaters(counts(facets, "updater"))
+                .warnings(unlessEmpty(warnings));
     }
 
     private static Optional<List<String>> unlessEmpty(Collection<String> warnings) {
@@ -345,19 +353,20 @@ final class AgentBodies {
 
     /** With the fleets that an ambiguous agent would belong to. */
     static SharedTroubleDto trouble(SharedTrouble trouble) {
-        return new SharedTroubleDto(
-                trouble.state().text(),
-                trouble.isDroppingData(),
-                trouble.cause(),
-                trouble.agents(),
-                LegacyTexts.tiedFleets(trouble.cause()),
-                trouble.examples().stream()
-                        .map(each -> new AgentNameDto(each.id().uuid(), each.hostName()))
-                        .toList(),
-                trouble.isDroppingData()
-                        ? Optional.empty()
-                        : FailureBodies.advice(trouble.state(), trouble.cause()),
-                Optional.empty());
+        return SharedTroubleDto.withState(trouble.state().text())
+                .droppingData(trouble.isDroppingData())
+                .cause(trouble.cause())
+                .count(trouble.agents())
+                .fleets(LegacyTexts.tiedFleets(trouble.cause()))
+                .agents(
+                        trouble.examples().stream()
+                                .map(each -> new AgentNameDto(each.id().uuid(), each.hostName()))
+                                .toList())
+                .advice(
+                        trouble.isDroppingData()
+                                ? Optional.empty()
+                                : FailureBodies.advice(trouble.state(), trouble.cause()))
+                .problemKey(Optional.empty());
     }
 
     private static List<FacetCountDto> counts(AgentFacets facets, String dimension) {

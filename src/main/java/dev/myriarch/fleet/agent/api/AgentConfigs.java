@@ -115,13 +115,12 @@ final class AgentConfigs {
                 known.source() == Source.EFFECTIVE
                         ? text(stored.body())
                         : bulkhead.take(() -> redactor.redactConfig(text(stored.body())));
-        return new ConfigDocumentDto(
-                known.hash().hex(),
-                stored.contentType(),
-                body,
-                known.at(),
-                known.source().text(),
-                Optional.of(body.contains(MARKER)));
+        return ConfigDocumentDto.withHash(known.hash().hex())
+                .contentType(stored.contentType())
+                .body(body)
+                .updatedAt(known.at())
+                .source(known.source().text())
+                .redacted(Optional.of(body.contains(MARKER)));
     }
 
     private AgentStore.StoredConfig stored(Known known) {
@@ -161,13 +160,12 @@ final class AgentConfigs {
                                             before.hash(), from, after.hash(), to, redactor)
                                     : ConfigComparison.exact(redactedFrom, redactedTo));
         }
-        return new ConfigDiffDto(
-                before.source().text(),
-                after.source().text(),
-                before.hash().hex(),
-                after.hash().hex(),
-                LineDiff.hunks(plain(redactedFrom), plain(redactedTo)),
-                comparison.map(ConfigComparisonBodies::of));
+        return ConfigDiffDto.withFrom(before.source().text())
+                .to(after.source().text())
+                .fromHash(before.hash().hex())
+                .toHash(after.hash().hex())
+                .diff(LineDiff.hunks(plain(redactedFrom), plain(redactedTo)))
+                .comparison(comparison.map(ConfigComparisonBodies::of));
     }
 
     /** Collectors report keys in an order of their own. */

@@ -11,16 +11,18 @@ final class ConfigComparisonBodies {
     private ConfigComparisonBodies() {}
 
     static ConfigComparisonDto of(ConfigComparison comparison) {
-        return new ConfigComparisonDto(
-                comparison.mode().name().toLowerCase(Locale.ROOT),
-                comparison.proof().map(AgentBodies::proofBody),
-                comparison.rows().stream().map(ConfigComparisonBodies::row).toList(),
-                comparison.counts().changed(),
-                comparison.counts().removed(),
-                comparison.counts().added(),
-                comparison.changes().stream()
-                        .map(each -> new ConfigValueChangeDto(each.path(), each.from(), each.to()))
-                        .toList());
+        return ConfigComparisonDto.withMode(comparison.mode().name().toLowerCase(Locale.ROOT))
+                .proof(comparison.proof().map(AgentBodies::proofBody))
+                .rows(comparison.rows().stream().map(ConfigComparisonBodies::row).toList())
+                .changed(comparison.counts().changed())
+                .removed(comparison.counts().removed())
+                .added(comparison.counts().added())
+                .changes(
+                        comparison.changes().stream()
+                                .map(each ->
+                                        new ConfigValueChangeDto(
+                                                each.path(), each.from(), each.to()))
+                                .toList());
     }
 
     private static ConfigComparisonRowDto row(ConfigComparison.Row row) {

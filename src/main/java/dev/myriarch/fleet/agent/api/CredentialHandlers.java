@@ -104,17 +104,17 @@ final class CredentialHandlers {
     private static AgentCredentialDto body(
             HostCredentialStore store, Agent agent, ApiRequest request) {
         Optional<Credential> bound = bound(store, agent);
-        return new AgentCredentialDto(
-                bound.map(each -> each.host().isPresent() ? "host" : "shared_token")
-                        .orElse(
-                                agent.credential().isEmpty()
-                                        ? "released"
-                                        : agent.credential().split(":", 2)[0]),
-                bound.map(each -> each.token().toString()),
-                bound.map(each -> store.chain(each.token()).getFirst().name()),
-                bound.map(Credential::issuedAt),
-                bound.map(Credential::revoked),
-                bound.flatMap(Credential::fleet).filter(VisibleAgents.fleets(request)::sees),
-                bound.map(each -> !each.ownFleet()));
+        return AgentCredentialDto.withType(
+                        bound.map(each -> each.host().isPresent() ? "host" : "shared_token")
+                                .orElse(
+                                        agent.credential().isEmpty()
+                                                ? "released"
+                                                : agent.credential().split(":", 2)[0]))
+                .tokenId(bound.map(each -> each.token().toString()))
+                .tokenName(bound.map(each -> store.chain(each.token()).getFirst().name()))
+                .issuedAt(bound.map(Credential::issuedAt))
+                .revoked(bound.map(Credential::revoked))
+                .fleet(bound.flatMap(Credential::fleet).filter(VisibleAgents.fleets(request)::sees))
+                .fleetInherited(bound.map(each -> !each.ownFleet()));
     }
 }

@@ -57,16 +57,15 @@ record HostCredentialHandlers(
     }
 
     private static HostCredentialDto body(HostStore.Listed listed) {
-        return new HostCredentialDto(
-                listed.id(),
-                listed.host().name(),
-                listed.status(),
-                listed.tokenName(),
-                listed.fleet(),
-                listed.host().agent().map(AgentId::uuid),
-                listed.issuedAt(),
-                listed.host().lastSeenAt(),
-                listed.revokedAt());
+        return HostCredentialDto.withId(listed.id())
+                .hostname(listed.host().name())
+                .status(listed.status())
+                .tokenName(listed.tokenName())
+                .fleet(listed.fleet())
+                .agentId(listed.host().agent().map(AgentId::uuid))
+                .issuedAt(listed.issuedAt())
+                .lastSeenAt(listed.host().lastSeenAt())
+                .revokedAt(listed.revokedAt());
     }
 
     ApiResponse revoke(ApiRequest request) throws IOException {

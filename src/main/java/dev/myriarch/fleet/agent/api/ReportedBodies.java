@@ -32,42 +32,41 @@ final class ReportedBodies {
     static AgentDto agent(Agent agent, Optional<Agent> partner) {
         Description description = agent.description();
         Reported reported = agent.reported();
-        return new AgentDto(
-                agent.id().uuid(),
-                agent.kind().text(),
-                description.serviceName(),
-                description.version(),
-                description.hostName(),
-                description.osType(),
-                description.attribute("os.description"),
-                description.attribute("host.arch"),
-                new TreeMap<>(description.identifying()),
-                new TreeMap<>(description.nonIdentifying()),
-                new TreeMap<>(description.labels()),
-                description.capabilities(),
-                connection(agent.connection()),
-                health(reported),
-                remoteConfig(reported),
-                assignment(agent.assignment()),
-                UpdaterBodies.updater(agent, partner),
-                reported.packages().map(ReportedBodies::packages),
-                reported.effectiveConfig().map(ConfigHash::hex),
-                reported.effectiveConfigAt(),
-                reported.components().map(components -> components.set().hex()),
-                agent.upkeep().temporaryChange(),
-                agent.createdAt());
+        return AgentDto.withId(agent.id().uuid())
+                .kind(agent.kind().text())
+                .serviceName(description.serviceName())
+                .version(description.version())
+                .hostname(description.hostName())
+                .osType(description.osType())
+                .osDescription(description.attribute("os.description"))
+                .arch(description.attribute("host.arch"))
+                .identifyingAttributes(new TreeMap<>(description.identifying()))
+                .nonIdentifyingAttributes(new TreeMap<>(description.nonIdentifying()))
+                .labels(new TreeMap<>(description.labels()))
+                .capabilities(description.capabilities())
+                .connection(connection(agent.connection()))
+                .health(health(reported))
+                .remoteConfig(remoteConfig(reported))
+                .assignment(assignment(agent.assignment()))
+                .updater(UpdaterBodies.updater(agent, partner))
+                .packageStatus(reported.packages().map(ReportedBodies::packages))
+                .effectiveConfigHash(reported.effectiveConfig().map(ConfigHash::hex))
+                .effectiveConfigUpdatedAt(reported.effectiveConfigAt())
+                .availableComponentsHash(
+                        reported.components().map(components -> components.set().hex()))
+                .temporaryChangeId(agent.upkeep().temporaryChange())
+                .firstSeenAt(agent.createdAt());
     }
 
     private static AgentConnectionDto connection(Connection connection) {
-        return new AgentConnectionDto(
-                status(connection),
-                connection.replica(),
-                connection.transport(),
-                connection.remoteAddress(),
-                connection.connectedAt(),
-                connection.disconnectedAt(),
-                connection.cause().map(DisconnectCause::text),
-                connection.lastSeenAt());
+        return AgentConnectionDto.withStatus(status(connection))
+                .replicaId(connection.replica())
+                .transport(connection.transport())
+                .remoteAddr(connection.remoteAddress())
+                .connectedAt(connection.connectedAt())
+                .disconnectedAt(connection.disconnectedAt())
+                .cause(connection.cause().map(DisconnectCause::text))
+                .lastSeenAt(connection.lastSeenAt());
     }
 
     static String status(Connection connection) {
@@ -83,16 +82,16 @@ final class ReportedBodies {
                         ? mapping
                         : Value.emptyMapping();
         return Optional.of(
-                new AgentHealthDto(
-                        reported.healthy().get(),
-                        text(tree, "status"),
-                        text(tree, "lastError"),
-                        text(tree, "startTime"),
-                        text(tree, "statusTime"),
-                        Optional.ofNullable(tree.entries().get("components"))
-                                .filter(Value.Mapping.class::isInstance)
-                                .map(Value.Mapping.class::cast),
-                        reported.healthAt().get()));
+                AgentHealthDto.withHealthy(reported.healthy().get())
+                        .status(text(tree, "status"))
+                        .lastError(text(tree, "lastError"))
+                        .startTime(text(tree, "startTime"))
+                        .statusTime(text(tree, "statusTime"))
+                        .components(
+                                Optional.ofNullable(tree.entries().get("components"))
+                                        .filter(Value.Mapping.class::isInstance)
+                                        .map(Value.Mapping.class::cast))
+                        .updatedAt(reported.healthAt().get()));
     }
 
     private static Optional<String> text(Value.Mapping tree, String key) {
@@ -111,14 +110,13 @@ final class ReportedBodies {
     }
 
     private static AgentAssignmentDto assignment(Assignment assignment) {
-        return new AgentAssignmentDto(
-                assignment.fleet(),
-                assignment.assigned().map(ConfigHash::hex),
-                assignment.desired().map(ConfigHash::hex),
-                assignment.failed().map(ConfigHash::hex),
-                assignment.targetVersion(),
-                present(assignment.error()),
-                assignment.assignedAt());
+        return AgentAssignmentDto.withFleetName(assignment.fleet())
+                .assignedConfigHash(assignment.assigned().map(ConfigHash::hex))
+                .desiredConfigHash(assignment.desired().map(ConfigHash::hex))
+                .failedConfigHash(assignment.failed().map(ConfigHash::hex))
+                .targetVersion(assignment.targetVersion())
+                .error(present(assignment.error()))
+                .assignedAt(assignment.assignedAt());
     }
 
     private static PackageStatusesDto packages(PackageReport report) {
@@ -129,15 +127,14 @@ final class ReportedBodies {
     }
 
     private static PackageStatusDto status(String name, PackageReport.State state) {
-        return new PackageStatusDto(
-                name,
-                present(state.version()),
-                state.hash().map(ConfigHash::hex),
-                present(state.offeredVersion()),
-                state.offeredHash().map(ConfigHash::hex),
-                state.status().text(),
-                present(state.error()),
-                state.percent().stream().boxed().findFirst());
+        return PackageStatusDto.withName(name)
+                .agentHasVersion(present(state.version()))
+                .agentHasHash(state.hash().map(ConfigHash::hex))
+                .serverOfferedVersion(present(state.offeredVersion()))
+                .serverOfferedHash(state.offeredHash().map(ConfigHash::hex))
+                .status(state.status().text())
+                .errorMessage(present(state.error()))
+                .downloadPercent(state.percent().stream().boxed().findFirst());
     }
 
     /** A text that is empty when there is nothing to say. */

@@ -46,15 +46,14 @@ final class UpdaterBodies {
     }
 
     private static UpdateAttemptDto attempt(UpdateAttempt attempt) {
-        return new UpdateAttemptDto(
-                attempt.phase().text(),
-                attempt.version(),
-                attempt.from(),
-                attempt.broken(),
-                attempt.error(),
-                attempt.startedAt(),
-                attempt.changedAt(),
-                attempt.steps().stream().map(UpdaterBodies::step).toList());
+        return UpdateAttemptDto.withPhase(attempt.phase().text())
+                .version(attempt.version())
+                .from(attempt.from())
+                .broken(attempt.broken())
+                .error(attempt.error())
+                .startedAt(attempt.startedAt())
+                .changedAt(attempt.changedAt())
+                .steps(attempt.steps().stream().map(UpdaterBodies::step).toList());
     }
 
     private static UpdateStepDto step(UpdateAttempt.Step step) {

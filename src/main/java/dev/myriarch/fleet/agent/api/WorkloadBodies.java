@@ -40,20 +40,19 @@ final class WorkloadBodies {
                 has.add(key.nameAttribute() + "=" + key.name());
             }
         }
-        return new WorkloadDto(
-                key.cluster(),
-                key.namespace(),
-                key.name(),
-                key.kind().text(),
-                key.bridged(),
-                workload.size(),
-                counts(workload.health()),
-                counts(workload.versions()),
-                workload.crashLooping(),
-                Optional.of(workload.queued()).filter(each -> each > 0),
-                workload.agent().map(AgentId::uuid),
-                has,
-                lacks);
+        return WorkloadDto.withCluster(key.cluster())
+                .namespace(key.namespace())
+                .name(key.name())
+                .kind(key.kind().text())
+                .bridged(key.bridged())
+                .size(workload.size())
+                .healthStates(counts(workload.health()))
+                .versions(counts(workload.versions()))
+                .crashLooping(workload.crashLooping())
+                .queued(Optional.of(workload.queued()).filter(each -> each > 0))
+                .agentId(workload.agent().map(AgentId::uuid))
+                .attributes(has)
+                .missingAttributes(lacks);
     }
 
     private static List<FacetCountDto> counts(Map<String, Long> counts) {

@@ -35,22 +35,22 @@ public final class ExplanationBodies {
         Provenance provenance =
                 explanation.rendering().flatMap(Explanation::provenance).orElse(NOTHING);
         Optional<RenderResult> result = explanation.rendering().map(Explanation::result);
-        return new AgentExplanationDto(
-                explanation.revision(),
-                explanation.fleet().map(Fleet::name),
-                explanation.fleet().map(Fleet::blueprint),
-                result.flatMap(ExplanationBodies::hash),
-                reason(explanation, result),
-                cause.orElse(""),
-                explanation.labels(),
-                explanation.verdicts().stream().map(GitopsBodies::verdict).toList(),
-                provenance.layers().stream().map(ExplanationBodies::layer).toList(),
-                provenance.parameters().stream().map(ExplanationBodies::parameter).toList(),
-                provenance.leaves().stream().map(ExplanationBodies::value).toList(),
-                provenance.removals().stream().map(ExplanationBodies::removal).toList(),
-                result.map(ExplanationBodies::unchecked).orElse(List.of()),
-                result.map(ExplanationBodies::issues).orElse(List.of()),
-                provenance.truncated());
+        return AgentExplanationDto.withRevision(explanation.revision())
+                .fleet(explanation.fleet().map(Fleet::name))
+                .blueprint(explanation.fleet().map(Fleet::blueprint))
+                .hash(result.flatMap(ExplanationBodies::hash))
+                .reason(reason(explanation, result))
+                .cause(cause.orElse(""))
+                .labels(explanation.labels())
+                .fleets(explanation.verdicts().stream().map(GitopsBodies::verdict).toList())
+                .layers(provenance.layers().stream().map(ExplanationBodies::layer).toList())
+                .parameters(
+                        provenance.parameters().stream().map(ExplanationBodies::parameter).toList())
+                .values(provenance.leaves().stream().map(ExplanationBodies::value).toList())
+                .removals(provenance.removals().stream().map(ExplanationBodies::removal).toList())
+                .unchecked(result.map(ExplanationBodies::unchecked).orElse(List.of()))
+                .issues(result.map(ExplanationBodies::issues).orElse(List.of()))
+                .truncated(provenance.truncated());
     }
 
     public static RevisionChoiceDto choice(
@@ -97,31 +97,32 @@ public final class ExplanationBodies {
     }
 
     private static ConfigParameterDto parameter(Provenance.ParameterUse use) {
-        return new ConfigParameterDto(
-                use.name(),
-                use.type().text(),
-                use.value(),
-                use.source().map(ParameterValue.Source::text),
-                use.attribute(),
-                use.origin().file(),
-                use.origin().line());
+        return ConfigParameterDto.withName(use.name())
+                .type(use.type().text())
+                .value(use.value())
+                .source(use.source().map(ParameterValue.Source::text))
+                .attribute(use.attribute())
+                .file(use.origin().file())
+                .line(use.origin().line());
     }
 
     private static ConfigValueDto value(Provenance.Leaf leaf) {
-        return new ConfigValueDto(
-                leaf.path(),
-                leaf.value(),
-                leaf.layer(),
-                leaf.origin().file(),
-                leaf.origin().line(),
-                leaf.origin().column(),
-                leaf.reads().parameters(),
-                leaf.reads().attributes(),
-                leaf.replaced().stream()
-                        .map(each ->
-                                new ConfigReplacedDto(
-                                        each.layer(), each.origin().file(), each.origin().line()))
-                        .toList());
+        return ConfigValueDto.withPath(leaf.path())
+                .value(leaf.value())
+                .layer(leaf.layer())
+                .file(leaf.origin().file())
+                .line(leaf.origin().line())
+                .column(leaf.origin().column())
+                .parameters(leaf.reads().parameters())
+                .attributes(leaf.reads().attributes())
+                .replaced(
+                        leaf.replaced().stream()
+                                .map(each ->
+                                        new ConfigReplacedDto(
+                                                each.layer(),
+                                                each.origin().file(),
+                                                each.origin().line()))
+                                .toList());
     }
 
     private static ConfigRemovalDto removal(Provenance.Removal removal) {

@@ -33,13 +33,12 @@ public final class InventoryCoverageHandlers {
                 scan.of(active.get().orElseGet(() -> new Snapshot("", List.of())));
         InventoryCoverage coverage = result.coverage();
         return ApiResponse.json(
-                new InventoryCoverageDto(
-                                result.revision(),
-                                result.startedAt(),
-                                coverage.entries(),
-                                coverage.agents(),
-                                findings(coverage.nearMisses()),
-                                findings(coverage.unmatched()))
+                InventoryCoverageDto.withRevision(result.revision())
+                        .checkedAt(result.startedAt())
+                        .entryCount(coverage.entries())
+                        .agents(coverage.agents())
+                        .nearMisses(findings(coverage.nearMisses()))
+                        .unmatched(findings(coverage.unmatched()))
                         .toValue());
     }
 

@@ -86,14 +86,13 @@ public final class FlowBodies {
         ComponentFigures all =
                 kinds.components().values().stream()
                         .reduce(ComponentFigures.ZERO, ComponentFigures::plus);
-        return new FlowTotalsDto(
-                signals,
-                round(all.queueSize()),
-                round(all.queueCapacity()),
-                Math.round(figures.memoryBytes()),
-                round(figures.cpu()),
-                bytes(figures, ByteKey.RECEIVED),
-                bytes(figures, ByteKey.SENT));
+        return FlowTotalsDto.withSignals(signals)
+                .queueSize(round(all.queueSize()))
+                .queueCapacity(round(all.queueCapacity()))
+                .memoryBytes(Math.round(figures.memoryBytes()))
+                .cpuCores(round(figures.cpu()))
+                .receivedBytes(bytes(figures, ByteKey.RECEIVED))
+                .sentBytes(bytes(figures, ByteKey.SENT));
     }
 
     /** Empty where no agent measures them. A mean over time has fractions of agents. */
@@ -120,16 +119,15 @@ public final class FlowBodies {
                 .forEach((key, each) ->
                         signals.computeIfAbsent(key.component(), _ -> new ArrayList<>())
                                 .add(
-                                        new FlowComponentSignalDto(
-                                                key.signal().text(),
-                                                round(each.accepted()),
-                                                round(each.refused()),
-                                                round(each.sent()),
-                                                round(each.failed()),
-                                                round(each.queueSize()),
-                                                round(each.queueCapacity()),
-                                                bytes(figures, ByteKey.of(key)),
-                                                flag(each.hasSilentLoss()))));
+                                        FlowComponentSignalDto.withSignal(key.signal().text())
+                                                .accepted(round(each.accepted()))
+                                                .refused(round(each.refused()))
+                                                .sent(round(each.sent()))
+                                                .failed(round(each.failed()))
+                                                .queueSize(round(each.queueSize()))
+                                                .queueCapacity(round(each.queueCapacity()))
+                                                .bytes(bytes(figures, ByteKey.of(key)))
+                                                .silentLoss(flag(each.hasSilentLoss()))));
         return signals.entrySet().stream()
                 .map(entry ->
                         new FlowComponentDto(
@@ -151,19 +149,22 @@ public final class FlowBodies {
         List<FlowSample> samples = flow.samples();
         Optional<FlowSample> latest = samples.reversed().stream().findFirst();
         FlowFigures current = ByteTotals.of(FlowHistory.current(samples));
-        return new AgentFlowDto(
-                FlowHistory.expiry(samples).filter(now::isBefore).isPresent(),
-                latest.map(FlowSample::to),
-                latest.map(FlowSample::processStart),
-                totals(current),
-                components(current, flow.errors()),
-                flow.dropping().map(each -> dropping(each, Queued.of(each, samples), now)),
-                samples.stream()
-                        .map(sample ->
-                                new FlowPointDto(
-                                        sample.to(), totals(ByteTotals.of(sample.figures()))))
-                        .toList(),
-                ContentBodies.ofAgent(samples, now));
+        return AgentFlowDto.withReporting(
+                        FlowHistory.expiry(samples).filter(now::isBefore).isPresent())
+                .reportedAt(latest.map(FlowSample::to))
+                .processStartedAt(latest.map(FlowSample::processStart))
+                .totals(totals(current))
+                .components(components(current, flow.errors()))
+                .dropping(
+                        flow.dropping().map(each -> dropping(each, Queued.of(each, samples), now)))
+                .history(
+                        samples.stream()
+                                .map(sample ->
+                                        new FlowPointDto(
+                                                sample.to(),
+                                                totals(ByteTotals.of(sample.figures()))))
+                                .toList())
+                .contents(ContentBodies.ofAgent(samples, now));
     }
 
     static FlowAgentDto topAgent(CurrentFlow agent, Instant now) {
@@ -178,36 +179,39 @@ public final class FlowBodies {
             List<FleetFlow> fleets,
             Optional<List<FlowAgentDto>> agents,
             List<DestinationOutageDto> outages) {
-        return new FlowOverviewDto(
-                fleets.stream().mapToInt(FleetFlow::agentsReporting).sum(),
-                fleets.stream().mapToInt(FleetFlow::agentsDropping).sum(),
-                totals(
-                        FlowFigures.sum(
-                                fleets.stream().map(fleet -> fleet.figures().byKind()).toList())),
-                fleets.stream()
-                        .map(fleet ->
-                                new FlowFleetDto(
-                                        fleet.fleet(),
-                                        fleet.agentsReporting(),
-                                        fleet.agentsDropping(),
-                                        totals(fleet.figures()),
-                                        Optional.of(fleet.agentsQueued())))
-                        .toList(),
-                agents,
-                Optional.of(fleets.stream().mapToInt(FleetFlow::agentsQueued).sum()),
-                Optional.of(outages));
+        return FlowOverviewDto.withAgentsReporting(
+                        fleets.stream().mapToInt(FleetFlow::agentsReporting).sum())
+                .agentsDropping(fleets.stream().mapToInt(FleetFlow::agentsDropping).sum())
+                .totals(
+                        totals(
+                                FlowFigures.sum(
+                                        fleets.stream()
+                                                .map(fleet -> fleet.figures().byKind())
+                                                .toList())))
+                .fleets(
+                        fleets.stream()
+                                .map(fleet ->
+                                        new FlowFleetDto(
+                                                fleet.fleet(),
+                                                fleet.agentsReporting(),
+                                                fleet.agentsDropping(),
+                                                totals(fleet.figures()),
+                                                Optional.of(fleet.agentsQueued())))
+                                .toList())
+                .agents(agents)
+                .agentsQueued(Optional.of(fleets.stream().mapToInt(FleetFlow::agentsQueued).sum()))
+                .outages(Optional.of(outages));
     }
 
     static DestinationOutageDto outage(Outage outage, Instant now) {
-        return new DestinationOutageDto(
-                outage.destination(),
-                outage.since(),
-                outage.fleets(),
-                outage.agents(),
-                outage.queued(),
-                outage.fullAt(),
-                outage.cause(),
-                outage.describe(now));
+        return DestinationOutageDto.withDestination(outage.destination())
+                .since(outage.since())
+                .fleets(outage.fleets())
+                .agents(outage.agents())
+                .agentsQueued(outage.queued())
+                .fullAt(outage.fullAt())
+                .cause(outage.cause())
+                .message(outage.describe(now));
     }
 
     static VolumeRankingDto ranking(VolumeRanking ranking) {
@@ -227,15 +231,15 @@ public final class FlowBodies {
 
     private static VolumeRowDto row(VolumeRanking.Row row) {
         ByteFigures current = row.current();
-        return new VolumeRowDto(
-                row.name(),
-                row.fleet(),
-                row.agent().map(AgentId::uuid),
-                Optional.of(perDay(current.bytes())).filter(_ -> current.isMeasured()),
-                row.trend().mean().map(FlowBodies::perDay),
-                row.trend().previous().map(FlowBodies::perDay),
-                (int) current.agents(),
-                (int) current.unmeasured());
+        return VolumeRowDto.withName(row.name())
+                .fleet(row.fleet())
+                .agentId(row.agent().map(AgentId::uuid))
+                .currentBytesPerDay(
+                        Optional.of(perDay(current.bytes())).filter(_ -> current.isMeasured()))
+                .meanBytesPerDay(row.trend().mean().map(FlowBodies::perDay))
+                .previousBytesPerDay(row.trend().previous().map(FlowBodies::perDay))
+                .agents((int) current.agents())
+                .unmeasuredAgents((int) current.unmeasured());
     }
 
     private static double perDay(double perSecond) {
@@ -243,29 +247,29 @@ public final class FlowBodies {
     }
 
     static AgentLogEntryDto log(CollectorLogEntry entry) {
-        return new AgentLogEntryDto(
-                entry.lastAt(),
-                entry.firstAt(),
-                entry.count(),
-                entry.isError() ? "error" : "warning",
-                entry.component().map(component -> component.kind().text()),
-                entry.component().map(ComponentRef::id),
-                entry.message());
+        return AgentLogEntryDto.withTime(entry.lastAt())
+                .firstTime(entry.firstAt())
+                .count(entry.count())
+                .severity(entry.isError() ? "error" : "warning")
+                .componentKind(entry.component().map(component -> component.kind().text()))
+                .componentId(entry.component().map(ComponentRef::id))
+                .message(entry.message());
     }
 
     private static FlowDroppingDto dropping(
             Dropping dropping, Optional<Queued> queued, Instant now) {
         ComponentRef component = dropping.source().component();
-        return new FlowDroppingDto(
-                dropping.since(),
-                component.kind().text(),
-                component.id(),
-                dropping.source().signal().text(),
-                dropping.reason().text(),
-                dropping.describe() + queued.map(each -> "; " + each.describe(now)).orElse(""),
-                flag(queued.isPresent()),
-                queued.flatMap(Queued::fullAt),
-                flag(dropping.isSilent()));
+        return FlowDroppingDto.withSince(dropping.since())
+                .componentKind(component.kind().text())
+                .componentId(component.id())
+                .signal(dropping.source().signal().text())
+                .reason(dropping.reason().text())
+                .message(
+                        dropping.describe()
+                                + queued.map(each -> "; " + each.describe(now)).orElse(""))
+                .queued(flag(queued.isPresent()))
+                .fullAt(queued.flatMap(Queued::fullAt))
+                .silentLoss(flag(dropping.isSilent()));
     }
 
     private static Optional<Boolean> flag(boolean isSet) {

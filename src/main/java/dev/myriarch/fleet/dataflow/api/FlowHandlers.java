@@ -146,17 +146,16 @@ public final class FlowHandlers {
                         .map(agent -> FlowBodies.topAgent(agent, clock.instant()))
                         .toList();
         return ApiResponse.json(
-                new FleetFlowDto(
-                                name,
-                                stored.map(FleetFlow::at),
-                                flow.agentsReporting(),
-                                flow.agentsDropping(),
-                                FlowBodies.totals(flow.figures()),
-                                FlowBodies.components(flow.figures(), flow.errors()),
-                                top,
-                                Optional.of(flow.agentsQueued()),
-                                Optional.of(outages(name::equals)),
-                                contents(flow))
+                FleetFlowDto.withFleet(name)
+                        .time(stored.map(FleetFlow::at))
+                        .agentsReporting(flow.agentsReporting())
+                        .agentsDropping(flow.agentsDropping())
+                        .totals(FlowBodies.totals(flow.figures()))
+                        .components(FlowBodies.components(flow.figures(), flow.errors()))
+                        .topAgents(top)
+                        .agentsQueued(Optional.of(flow.agentsQueued()))
+                        .outages(Optional.of(outages(name::equals)))
+                        .contents(contents(flow))
                         .toValue());
     }
 

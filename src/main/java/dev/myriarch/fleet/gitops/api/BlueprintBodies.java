@@ -38,16 +38,15 @@ final class BlueprintBodies {
     private BlueprintBodies() {}
 
     static BlueprintDto blueprint(VisibleBlueprints visible, BlueprintObject object) {
-        return new BlueprintDto(
-                object.name(),
-                object.displayName(),
-                object.description(),
-                new TreeMap<>(object.meta().labels()),
-                object.blueprint().parent().map(Blueprint.Parent::name),
-                object.blueprint().fragments().size(),
-                visible.fleetsOf(object.name()),
-                visible.childrenOf(object.name()),
-                source(visible.snapshot(), object.meta().origin()));
+        return BlueprintDto.withName(object.name())
+                .displayName(object.displayName())
+                .description(object.description())
+                .labels(new TreeMap<>(object.meta().labels()))
+                .parent(object.blueprint().parent().map(Blueprint.Parent::name))
+                .fragments(object.blueprint().fragments().size())
+                .usedBy(visible.fleetsOf(object.name()))
+                .extendedBy(visible.childrenOf(object.name()))
+                .source(source(visible.snapshot(), object.meta().origin()));
     }
 
     /** The spec of a blueprint, without secrets. */
@@ -131,13 +130,12 @@ final class BlueprintBodies {
     }
 
     private static BlueprintStepDto step(Snapshot snapshot, Step step) {
-        return new BlueprintStepDto(
-                step.pipeline(),
-                step.name(),
-                step.use().map(Step.Use::toString),
-                step.when().isPresent(),
-                step.before(),
-                source(snapshot, step.origin()));
+        return BlueprintStepDto.withPipeline(step.pipeline())
+                .name(step.name())
+                .use(step.use().map(Step.Use::toString))
+                .conditional(step.when().isPresent())
+                .before(step.before())
+                .source(source(snapshot, step.origin()));
     }
 
     private static List<BlueprintFragmentDto> fragments(Snapshot snapshot, Blueprint layer) {
@@ -182,25 +180,29 @@ final class BlueprintBodies {
     private static BlueprintParameterDto parameter(
             Snapshot snapshot, Chain chain, BlueprintParameter parameter) {
         BlueprintParameter.Constraints constraints = parameter.constraints();
-        return new BlueprintParameterDto(
-                parameter.name(),
-                parameter.type().text(),
-                parameter.description(),
-                parameter.required(),
-                parameter.defaultValue().map(value -> text(snapshot, chain, parameter, value)),
-                constraints.allowed().stream()
-                        .map(value -> text(snapshot, chain, parameter, value))
-                        .toList(),
-                constraints.pattern().map(TextPattern::text),
-                constraints.min().map(BigDecimal::toPlainString),
-                constraints.max().map(BigDecimal::toPlainString),
-                parameter.fromAttribute(),
-                chain.layers().reversed().stream()
-                        .filter(layer -> layer.parameters().contains(parameter))
-                        .findFirst()
-                        .map(Blueprint::name)
-                        .orElseThrow(),
-                source(snapshot, parameter.origin()));
+        return BlueprintParameterDto.withName(parameter.name())
+                .type(parameter.type().text())
+                .description(parameter.description())
+                .required(parameter.required())
+                .defaultValue(
+                        parameter
+                                .defaultValue()
+                                .map(value -> text(snapshot, chain, parameter, value)))
+                .allowed(
+                        constraints.allowed().stream()
+                                .map(value -> text(snapshot, chain, parameter, value))
+                                .toList())
+                .pattern(constraints.pattern().map(TextPattern::text))
+                .min(constraints.min().map(BigDecimal::toPlainString))
+                .max(constraints.max().map(BigDecimal::toPlainString))
+                .fromAttribute(parameter.fromAttribute())
+                .declaredBy(
+                        chain.layers().reversed().stream()
+                                .filter(layer -> layer.parameters().contains(parameter))
+                                .findFirst()
+                                .map(Blueprint::name)
+                                .orElseThrow())
+                .source(source(snapshot, parameter.origin()));
     }
 
     private static String text(
@@ -211,13 +213,12 @@ final class BlueprintBodies {
 
     /** Without the values of parameters: explaining an agent has them where they count. */
     static InventoryEntryDto entry(Snapshot snapshot, Inventory inventory, Inventory.Entry entry) {
-        return new InventoryEntryDto(
-                inventory.name(),
-                Optional.of(entry.name()).filter(name -> !name.isEmpty()),
-                entry.selector().words(),
-                snapshot.secrets().redactLabels(entry.labels()),
-                entry.parameters().keySet().stream().sorted().toList(),
-                source(snapshot, inventory.meta().origin()));
+        return InventoryEntryDto.withInventory(inventory.name())
+                .name(Optional.of(entry.name()).filter(name -> !name.isEmpty()))
+                .conditions(entry.selector().words())
+                .labels(snapshot.secrets().redactLabels(entry.labels()))
+                .parameters(entry.parameters().keySet().stream().sorted().toList())
+                .source(source(snapshot, inventory.meta().origin()));
     }
 
     private static SourceRefDto source(Snapshot snapshot, Origin origin) {

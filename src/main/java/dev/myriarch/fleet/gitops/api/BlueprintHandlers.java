@@ -100,13 +100,14 @@ public final class BlueprintHandlers {
             VisibleBlueprints visible, BlueprintObject blueprint, List<Issue> issues) {
         Snapshot snapshot = visible.snapshot();
         Optional<Chain> chain = snapshot.blueprints().chain(blueprint.name());
-        return new BlueprintDetailDto(
-                BlueprintBodies.blueprint(visible, blueprint),
-                BlueprintBodies.yaml(snapshot, blueprint),
-                chain.map(each -> BlueprintBodies.layers(snapshot, each)).orElse(List.of()),
-                chain.map(each -> BlueprintBodies.parameters(snapshot, each)).orElse(List.of()),
-                visible.fleetsBelow(blueprint.name()),
-                issues.stream().map(GitopsBodies::issue).toList());
+        return BlueprintDetailDto.withBlueprint(BlueprintBodies.blueprint(visible, blueprint))
+                .yaml(BlueprintBodies.yaml(snapshot, blueprint))
+                .chain(chain.map(each -> BlueprintBodies.layers(snapshot, each)).orElse(List.of()))
+                .parameters(
+                        chain.map(each -> BlueprintBodies.parameters(snapshot, each))
+                                .orElse(List.of()))
+                .usedBy(visible.fleetsBelow(blueprint.name()))
+                .issues(issues.stream().map(GitopsBodies::issue).toList());
     }
 
     private ApiResponse inventory(ApiRequest request) {

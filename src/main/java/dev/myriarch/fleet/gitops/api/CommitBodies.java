@@ -25,24 +25,22 @@ public final class CommitBodies {
         return commits.stream()
                 .limit(MAX_COMMITS)
                 .map(each ->
-                        new FleetCommitDto(
-                                each.sha(),
-                                each.subject(),
-                                each.author(),
-                                each.revision(),
-                                visible(each.fleets(), scope),
-                                hidden(each.fleets(), scope)))
+                        FleetCommitDto.withSha(each.sha())
+                                .subject(each.subject())
+                                .author(each.author())
+                                .revision(each.revision())
+                                .fleets(visible(each.fleets(), scope))
+                                .hiddenFleets(hidden(each.fleets(), scope)))
                 .toList();
     }
 
     public static GitRevertDto revert(GitRevert revert, FleetScope scope) {
-        return new GitRevertDto(
-                revert.command(),
-                revert.text(scope),
-                commits(revert.commits(), scope),
-                visible(revert.fleets(), scope),
-                hidden(revert.fleets(), scope),
-                revert.warnings(scope));
+        return GitRevertDto.withCommand(revert.command())
+                .text(revert.text(scope))
+                .commits(commits(revert.commits(), scope))
+                .fleets(visible(revert.fleets(), scope))
+                .hiddenFleets(hidden(revert.fleets(), scope))
+                .warnings(revert.warnings(scope));
     }
 
     static CommitBlockerDto blocker(RejectedRevision rejected) {

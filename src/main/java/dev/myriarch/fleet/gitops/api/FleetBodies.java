@@ -29,31 +29,38 @@ final class FleetBodies {
     static FleetDto fleet(Fleet fleet, String revision) {
         ObjectMeta meta = fleet.meta();
         Selector selector = fleet.match().selector();
-        return new FleetDto(
-                fleet.name(),
-                fleet.presentation().description(),
-                fleet.displayName(),
-                new TreeMap<>(meta.labels()),
-                fleet.match().priority(),
-                selector(selector),
-                selector.words(),
-                fleet.blueprint(),
-                new CollectorSpecDto(
-                        Optional.of(fleet.collector().distribution())
-                                .filter(name -> !name.isEmpty()),
-                        fleet.collector().version().map(SemanticVersion::toString)),
-                Optional.of(fleet.host())
-                        .filter(Fleet.Host::isManaged)
-                        .map(host ->
-                                new HostSpecDto(
-                                        host.supervisorVersion().map(SemanticVersion::toString),
-                                        host.updaterVersion().map(SemanticVersion::toString))),
-                new UpdateSpecDto(
-                        fleet.updates().executor().text(), fleet.updates().executorReference()),
-                new FleetRolloutSpecDto(
-                        fleet.updates().configPolicy(), fleet.updates().versionPolicy()),
-                new SourceRefDto(
-                        meta.origin().file(), Optional.of(meta.origin().line()), revision));
+        return FleetDto.withName(fleet.name())
+                .description(fleet.presentation().description())
+                .displayName(fleet.displayName())
+                .labels(new TreeMap<>(meta.labels()))
+                .priority(fleet.match().priority())
+                .selector(selector(selector))
+                .conditions(selector.words())
+                .blueprint(fleet.blueprint())
+                .collector(
+                        new CollectorSpecDto(
+                                Optional.of(fleet.collector().distribution())
+                                        .filter(name -> !name.isEmpty()),
+                                fleet.collector().version().map(SemanticVersion::toString)))
+                .host(
+                        Optional.of(fleet.host())
+                                .filter(Fleet.Host::isManaged)
+                                .map(host ->
+                                        new HostSpecDto(
+                                                host.supervisorVersion()
+                                                        .map(SemanticVersion::toString),
+                                                host.updaterVersion()
+                                                        .map(SemanticVersion::toString))))
+                .update(
+                        new UpdateSpecDto(
+                                fleet.updates().executor().text(),
+                                fleet.updates().executorReference()))
+                .rollout(
+                        new FleetRolloutSpecDto(
+                                fleet.updates().configPolicy(), fleet.updates().versionPolicy()))
+                .source(
+                        new SourceRefDto(
+                                meta.origin().file(), Optional.of(meta.origin().line()), revision));
     }
 
     private static Value.Mapping selector(Selector selector) {
@@ -79,20 +86,21 @@ final class FleetBodies {
      */
     static FleetCountsDto counts(String fleet, Members members, Optional<String> target) {
         Map<String, Long> sync = members.sync();
-        return new FleetCountsDto(
-                fleet,
-                members.total(),
-                members.online(),
-                members.healthy(),
-                sync.getOrDefault("in_sync", 0L),
-                sync.getOrDefault("pending", 0L),
-                sync.getOrDefault("failed", 0L),
-                target,
-                target.map(version -> members.versions().getOrDefault(version, 0L)).orElse(0L),
-                counts(sync),
-                counts(members.states()),
-                counts(members.healthStates()),
-                counts(members.syncStates()));
+        return FleetCountsDto.withFleet(fleet)
+                .total(members.total())
+                .online(members.online())
+                .healthy(members.healthy())
+                .inSync(sync.getOrDefault("in_sync", 0L))
+                .pending(sync.getOrDefault("pending", 0L))
+                .failed(sync.getOrDefault("failed", 0L))
+                .targetVersion(target)
+                .onTarget(
+                        target.map(version -> members.versions().getOrDefault(version, 0L))
+                                .orElse(0L))
+                .sync(counts(sync))
+                .states(counts(members.states()))
+                .healthStates(counts(members.healthStates()))
+                .syncStates(counts(members.syncStates()));
     }
 
     private static List<FacetCountDto> counts(Map<String, Long> counts) {

@@ -135,15 +135,16 @@ public final class FleetHandlers {
                         .orElseThrow(() -> notFound(name, scope));
         Policies policies = others.policies().apply(fleet, scope);
         return ApiResponse.json(
-                new FleetDetailDto(
-                                FleetBodies.fleet(fleet, snapshot.revision()),
-                                status(fleet, surroundings(scope)),
+                FleetDetailDto.withFleet(FleetBodies.fleet(fleet, snapshot.revision()))
+                        .status(status(fleet, surroundings(scope)))
+                        .blueprintChain(
                                 snapshot.blueprints().chain(fleet.blueprint()).stream()
                                         .flatMap(chain -> chain.layers().stream())
                                         .map(Blueprint::name)
-                                        .toList(),
-                                policies.config(),
-                                policies.version(),
+                                        .toList())
+                        .configPolicy(policies.config())
+                        .versionPolicy(policies.version())
+                        .issues(
                                 issues.get().stream()
                                         .filter(issue ->
                                                 issue.object().equals(fleet.meta().key())
@@ -175,18 +176,20 @@ public final class FleetHandlers {
         Members own = now.members().getOrDefault(fleet.name(), Members.NONE);
         FleetVersionTargetDto target = others.target().apply(fleet);
         Optional<SemanticVersion> newest = now.newest().apply(fleet.collector().distribution());
-        return new FleetStatusDto(
-                FleetBodies.counts(fleet.name(), own, target.version()),
-                FleetBodies.versions(own, newest),
-                now.rollouts().stream()
-                        .filter(rollout -> rollout.fleetName().equals(fleet.name()))
-                        .toList(),
-                newest.filter(release -> target.version().filter(release::outdates).isPresent())
-                        .isPresent(),
-                newest.map(SemanticVersion::toString),
-                target,
-                Optional.ofNullable(now.pins().get(fleet.name())),
-                Optional.ofNullable(now.revisions().get(fleet.name())));
+        return FleetStatusDto.withAgents(FleetBodies.counts(fleet.name(), own, target.version()))
+                .versions(FleetBodies.versions(own, newest))
+                .activeRollouts(
+                        now.rollouts().stream()
+                                .filter(rollout -> rollout.fleetName().equals(fleet.name()))
+                                .toList())
+                .behindLatest(
+                        newest.filter(release ->
+                                        target.version().filter(release::outdates).isPresent())
+                                .isPresent())
+                .latestVersion(newest.map(SemanticVersion::toString))
+                .versionTarget(target)
+                .pin(Optional.ofNullable(now.pins().get(fleet.name())))
+                .revisionStatus(Optional.ofNullable(now.revisions().get(fleet.name())));
     }
 
     /** Where a name is wrong, the right ones help; few enough to read. */

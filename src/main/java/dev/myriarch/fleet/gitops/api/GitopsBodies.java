@@ -33,24 +33,24 @@ public final class GitopsBodies {
             GitopsHandlers.Source source,
             List<ObjectMeta> objects,
             Issue.Severity least) {
-        return new GitOpsSyncStatusDto(
-                status.state(),
-                source.description(),
-                source.branch(),
-                source.path(),
-                source.fileUrl(),
-                status.applied().map(GitopsBodies::commit),
-                status.appliedAt(),
-                status.latest().map(GitopsBodies::commit),
-                status.unconfirmed(),
-                status.syncedAt(),
-                status.succeededAt(),
-                status.message(),
-                Stream.concat(failure(status).stream(), status.issues().stream())
-                        .filter(issue -> issue.severity().compareTo(least) <= 0)
-                        .map(GitopsBodies::issue)
-                        .toList(),
-                counts(objects));
+        return GitOpsSyncStatusDto.withState(status.state())
+                .source(source.description())
+                .branch(source.branch())
+                .path(source.path())
+                .fileUrl(source.fileUrl())
+                .appliedCommit(status.applied().map(GitopsBodies::commit))
+                .appliedAt(status.appliedAt())
+                .latestCommit(status.latest().map(GitopsBodies::commit))
+                .unconfirmedRevision(status.unconfirmed())
+                .lastSyncAt(status.syncedAt())
+                .lastSuccessAt(status.succeededAt())
+                .message(status.message())
+                .issues(
+                        Stream.concat(failure(status).stream(), status.issues().stream())
+                                .filter(issue -> issue.severity().compareTo(least) <= 0)
+                                .map(GitopsBodies::issue)
+                                .toList())
+                .objectCounts(counts(objects));
     }
 
     private static GitOpsCommitDto commit(Commit commit) {
@@ -83,16 +83,15 @@ public final class GitopsBodies {
     }
 
     static GitOpsIssueDto issue(Issue issue, boolean preexisting) {
-        return new GitOpsIssueDto(
-                issue.code(),
-                issue.severity().name().toLowerCase(Locale.ROOT),
-                issue.message(),
-                issue.file(),
-                issue.line(),
-                issue.column(),
-                issue.object(),
-                issue.path(),
-                Optional.of(true).filter(_ -> preexisting));
+        return GitOpsIssueDto.withCode(issue.code())
+                .severity(issue.severity().name().toLowerCase(Locale.ROOT))
+                .message(issue.message())
+                .file(issue.file())
+                .line(issue.line())
+                .column(issue.column())
+                .object(issue.object())
+                .path(issue.path())
+                .preexisting(Optional.of(true).filter(_ -> preexisting));
     }
 
     public static FleetVerdictDto verdict(FleetVerdict verdict) {
@@ -104,14 +103,13 @@ public final class GitopsBodies {
     }
 
     static GitOpsSyncDto sync(GitopsStore.SyncRecord sync) {
-        return new GitOpsSyncDto(
-                sync.id(),
-                sync.at(),
-                sync.commit().map(GitopsBodies::commit),
-                sync.result().text(),
-                sync.changedObjects(),
-                sync.errors(),
-                sync.warnings(),
-                sync.message());
+        return GitOpsSyncDto.withId(sync.id())
+                .at(sync.at())
+                .commit(sync.commit().map(GitopsBodies::commit))
+                .result(sync.result().text())
+                .changedObjects(sync.changedObjects())
+                .errors(sync.errors())
+                .warnings(sync.warnings())
+                .message(sync.message());
     }
 }

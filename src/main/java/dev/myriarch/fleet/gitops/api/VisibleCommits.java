@@ -248,35 +248,36 @@ public final class VisibleCommits {
                         .filter(issue -> issue.severity().equals(Issue.Severity.WARNING.text()))
                         .toList();
         long newWarnings = warnings.stream().filter(issue -> issue.preexisting().isEmpty()).count();
-        return new CommitSummaryDto(
-                commit.sha(),
-                lastChange,
-                commit.subject(),
-                commit.message(),
-                commit.author(),
-                commit.time(),
-                commitUrl.map(
-                        template -> template.replace("{commit}", lastChange.orElse(commit.sha()))),
-                entry.result().text(),
-                entry.syncedAt(),
-                active.map(Snapshot::revision).equals(Optional.of(commit.sha())),
-                entry.changedObjects().stream().filter(this::sees).toList(),
-                entry.result() == SyncResult.APPLIED ? visibleFleets(entry) : List.of(),
-                entry.errors(),
-                scope.seesAll() ? entry.warnings() : warnings.size(),
-                Optional.of(Math.toIntExact(newWarnings)),
-                MoveBodies.moves(moves, scope),
-                MoveBodies.approvals(moves, scope),
-                rollouts,
-                Optional.of(
-                                CommitBodies.commits(
-                                        ownChanges(commit.sha()).stream()
-                                                .map(each -> each.in(commit.sha()))
-                                                .toList(),
-                                        scope))
-                        .filter(commits -> !commits.isEmpty()),
-                entry.shippedWith(),
-                blocker(entry, issues));
+        return CommitSummaryDto.withSha(commit.sha())
+                .lastChange(lastChange)
+                .subject(commit.subject())
+                .message(commit.message())
+                .author(commit.author())
+                .time(commit.time())
+                .url(
+                        commitUrl.map(template ->
+                                template.replace("{commit}", lastChange.orElse(commit.sha()))))
+                .result(entry.result().text())
+                .syncedAt(entry.syncedAt())
+                .active(active.map(Snapshot::revision).equals(Optional.of(commit.sha())))
+                .changedObjects(entry.changedObjects().stream().filter(this::sees).toList())
+                .fleets(entry.result() == SyncResult.APPLIED ? visibleFleets(entry) : List.of())
+                .errors(entry.errors())
+                .warnings(scope.seesAll() ? entry.warnings() : warnings.size())
+                .newWarnings(Optional.of(Math.toIntExact(newWarnings)))
+                .moves(MoveBodies.moves(moves, scope))
+                .moveApprovals(MoveBodies.approvals(moves, scope))
+                .rolloutResults(rollouts)
+                .commits(
+                        Optional.of(
+                                        CommitBodies.commits(
+                                                ownChanges(commit.sha()).stream()
+                                                        .map(each -> each.in(commit.sha()))
+                                                        .toList(),
+                                                scope))
+                                .filter(commits -> !commits.isEmpty()))
+                .shippedWith(entry.shippedWith())
+                .blockedBy(blocker(entry, issues));
     }
 
     /** A limited caller learns of other teams' files only if they block a change of their own. */

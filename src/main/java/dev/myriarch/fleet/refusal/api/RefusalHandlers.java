@@ -51,17 +51,16 @@ public record RefusalHandlers(
 
     private static RefusedHostDto body(RefusedHost host) {
         AdmissionRules.Assessment assessment = AdmissionRules.assess(host);
-        return new RefusedHostDto(
-                host.id(),
-                host.cause().text(),
-                assessment.eligibility().text(),
-                assessment.detail(),
-                host.hostName(),
-                host.collector().map(AgentId::uuid),
-                host.stored().flatMap(RefusedHost.StoredHost::fleet),
-                host.attempts().client(),
-                host.attempts().first(),
-                host.attempts().last());
+        return RefusedHostDto.withId(host.id())
+                .cause(host.cause().text())
+                .admission(assessment.eligibility().text())
+                .detail(assessment.detail())
+                .hostName(host.hostName())
+                .agentId(host.collector().map(AgentId::uuid))
+                .fleet(host.stored().flatMap(RefusedHost.StoredHost::fleet))
+                .address(host.attempts().client())
+                .firstRefusedAt(host.attempts().first())
+                .lastRefusedAt(host.attempts().last());
     }
 
     private ApiResponse admit(ApiRequest request) throws IOException {

@@ -41,23 +41,26 @@ record AuditBodies(
 
     private AuditEventDto body(AuditEntry entry) {
         AuditEvent event = entry.event();
-        return new AuditEventDto(
-                entry.id(),
-                event.at(),
-                event.actorType(),
-                event.actorId(),
-                actors.getOrDefault(event.actor(), event.actorId()),
-                event.action(),
-                present(event.targetType()),
-                present(event.targetId()),
-                Optional.ofNullable(targets.get(event.targetType() + ":" + event.targetId()))
-                        .filter(name -> !name.isEmpty()),
-                event.success() ? "success" : "failure",
-                Optional.of(event.details()).filter(details -> !details.entries().isEmpty()),
-                present(entry.sourceIp()),
-                present(entry.requestId()),
-                entry.link().map(AuditEntry.Link::position),
-                entry.link().map(AuditEntry.Link::hash));
+        return AuditEventDto.withId(entry.id())
+                .time(event.at())
+                .actorType(event.actorType())
+                .actorId(event.actorId())
+                .actorName(actors.getOrDefault(event.actor(), event.actorId()))
+                .action(event.action())
+                .targetType(present(event.targetType()))
+                .targetId(present(event.targetId()))
+                .targetName(
+                        Optional.ofNullable(
+                                        targets.get(event.targetType() + ":" + event.targetId()))
+                                .filter(name -> !name.isEmpty()))
+                .result(event.success() ? "success" : "failure")
+                .details(
+                        Optional.of(event.details())
+                                .filter(details -> !details.entries().isEmpty()))
+                .sourceIp(present(entry.sourceIp()))
+                .requestId(present(entry.requestId()))
+                .position(entry.link().map(AuditEntry.Link::position))
+                .hash(entry.link().map(AuditEntry.Link::hash));
     }
 
     private static Optional<String> present(String text) {

@@ -131,13 +131,12 @@ public final class ApiTokenHandlers {
 
     private static DependentEnrollmentTokenDto dependent(TokenDependents.Enrollment enrollment) {
         TokenDependents.Use use = enrollment.use();
-        return new DependentEnrollmentTokenDto(
-                use.token().id().toString(),
-                use.token().name(),
-                use.token().settings().fleet(),
-                enrollment.effect().name().toLowerCase(Locale.ROOT),
-                use.hostCredentials(),
-                use.sharingAgents());
+        return DependentEnrollmentTokenDto.withId(use.token().id().toString())
+                .name(use.token().name())
+                .fleet(use.token().settings().fleet())
+                .effect(enrollment.effect().name().toLowerCase(Locale.ROOT))
+                .hostCredentials(use.hostCredentials())
+                .sharingAgents(use.sharingAgents());
     }
 
     private static TokenChangesDto changes(TokenDependents.Change change) {
@@ -152,16 +151,15 @@ public final class ApiTokenHandlers {
 
     private static ApiTokenDto body(ApiTokenUse use) {
         ApiToken token = use.token();
-        return new ApiTokenDto(
-                token.id().toString(),
-                token.name(),
-                token.prefix(),
-                token.role().text(),
-                FleetScopes.body(token.rights().fleets()),
-                token.createdBy(),
-                token.createdAt(),
-                token.expiresAt(),
-                use.lastUsedAt(),
-                token.revokedAt());
+        return ApiTokenDto.withId(token.id().toString())
+                .name(token.name())
+                .displayPrefix(token.prefix())
+                .role(token.role().text())
+                .fleets(FleetScopes.body(token.rights().fleets()))
+                .createdBy(token.createdBy())
+                .createdAt(token.createdAt())
+                .expiresAt(token.expiresAt())
+                .lastUsedAt(use.lastUsedAt())
+                .revokedAt(token.revokedAt());
     }
 }

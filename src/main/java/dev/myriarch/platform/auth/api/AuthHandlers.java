@@ -84,14 +84,13 @@ public final class AuthHandlers {
 
     private ApiResponse config() {
         return ApiResponse.json(
-                new AuthConfigInfoDto(
-                                oidc.isPresent(),
-                                oidc.map(OidcLogin::displayName),
-                                oidc.map(OidcLogin::isAvailable),
-                                auth.development().isOffered(),
-                                auth.bootstrap().takesPassword(),
-                                auth.bootstrap().takesToken(),
-                                pages)
+                AuthConfigInfoDto.withOidcEnabled(oidc.isPresent())
+                        .oidcDisplayName(oidc.map(OidcLogin::displayName))
+                        .oidcAvailable(oidc.map(OidcLogin::isAvailable))
+                        .devLoginEnabled(auth.development().isOffered())
+                        .bootstrapPasswordEnabled(auth.bootstrap().takesPassword())
+                        .bootstrapTokenEnabled(auth.bootstrap().takesToken())
+                        .ui(pages)
                         .toValue());
     }
 

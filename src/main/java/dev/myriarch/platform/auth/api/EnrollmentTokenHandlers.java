@@ -121,23 +121,22 @@ public final class EnrollmentTokenHandlers {
 
     private static EnrollmentTokenDto body(EnrollmentTokenUse use) {
         EnrollmentToken token = use.token();
-        return new EnrollmentTokenDto(
-                token.id().toString(),
-                token.name(),
-                token.prefix(),
-                token.labels(),
-                token.multiplex(),
-                token.createdBy(),
-                token.createdAt(),
-                token.expiresAt(),
-                use.lastUsedAt(),
-                token.revokedAt(),
-                use.useCount(),
-                use.agents(),
-                Optional.of(use.hostCredentials()),
-                token.settings().fleet(),
-                token.settings().successor().map(UUID::toString),
-                Optional.of(use.awaitsAdmission()),
-                Optional.of(use.creatorRevoked()));
+        return EnrollmentTokenDto.withId(token.id().toString())
+                .name(token.name())
+                .displayPrefix(token.prefix())
+                .labels(token.labels())
+                .multiplex(token.multiplex())
+                .createdBy(token.createdBy())
+                .createdAt(token.createdAt())
+                .expiresAt(token.expiresAt())
+                .lastUsedAt(use.lastUsedAt())
+                .revokedAt(token.revokedAt())
+                .useCount(use.useCount())
+                .agents(use.agents())
+                .hostCredentials(Optional.of(use.hostCredentials()))
+                .fleet(token.settings().fleet())
+                .successor(token.settings().successor().map(UUID::toString))
+                .awaitsAdmission(Optional.of(use.awaitsAdmission()))
+                .creatorRevoked(Optional.of(use.creatorRevoked()));
     }
 }

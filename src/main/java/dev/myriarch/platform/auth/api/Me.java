@@ -15,17 +15,17 @@ final class Me {
      */
     static ApiResponse of(Principal principal, Optional<Session> session) {
         return ApiResponse.json(
-                new MeDto(
-                                principal.type(),
-                                principal.id(),
-                                principal.displayName(),
-                                session.flatMap(each -> each.user().email()),
-                                principal.role().text(),
-                                FleetScopes.body(principal.fleets()),
+                MeDto.withType(principal.type())
+                        .id(principal.id())
+                        .name(principal.displayName())
+                        .email(session.flatMap(each -> each.user().email()))
+                        .role(principal.role().text())
+                        .fleets(FleetScopes.body(principal.fleets()))
+                        .authMethod(
                                 session.map(each -> each.user().identity().provider())
-                                        .orElse("token"),
-                                principal.role().permissions(),
-                                session.map(each -> each.csrfToken().reveal()))
+                                        .orElse("token"))
+                        .permissions(principal.role().permissions())
+                        .csrfToken(session.map(each -> each.csrfToken().reveal()))
                         .toValue());
     }
 }

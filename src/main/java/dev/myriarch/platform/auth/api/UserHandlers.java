@@ -114,32 +114,30 @@ public final class UserHandlers {
 
     private static UserDto body(UserEntry entry) {
         User user = entry.user();
-        return new UserDto(
-                user.id().toString(),
-                user.identity().subject(),
-                user.identity().provider(),
-                user.email(),
-                Optional.of(user.displayName()),
-                user.role().text(),
-                FleetScopes.body(user.rights().fleets()),
-                entry.roleByHand() ? "manual" : "login",
-                user.disabled(),
-                user.refused(),
-                entry.createdAt(),
-                entry.lastLoginAt(),
-                Math.toIntExact(entry.sessions()));
+        return UserDto.withId(user.id().toString())
+                .subject(user.identity().subject())
+                .provider(user.identity().provider())
+                .email(user.email())
+                .name(Optional.of(user.displayName()))
+                .role(user.role().text())
+                .fleets(FleetScopes.body(user.rights().fleets()))
+                .roleSource(entry.roleByHand() ? "manual" : "login")
+                .disabled(user.disabled())
+                .refused(user.refused())
+                .createdAt(entry.createdAt())
+                .lastLoginAt(entry.lastLoginAt())
+                .sessions(Math.toIntExact(entry.sessions()));
     }
 
     private static SessionDto body(Session session, Optional<UUID> current) {
-        return new SessionDto(
-                session.id().toString(),
-                session.user().id().toString(),
-                session.user().displayName(),
-                session.browser().address(),
-                session.browser().agent(),
-                session.createdAt(),
-                session.lastUsedAt(),
-                session.expiresAt(),
-                current.filter(session.id()::equals).isPresent());
+        return SessionDto.withId(session.id().toString())
+                .userId(session.user().id().toString())
+                .userName(session.user().displayName())
+                .clientAddress(session.browser().address())
+                .userAgent(session.browser().agent())
+                .createdAt(session.createdAt())
+                .lastUsedAt(session.lastUsedAt())
+                .expiresAt(session.expiresAt())
+                .current(current.filter(session.id()::equals).isPresent());
     }
 }

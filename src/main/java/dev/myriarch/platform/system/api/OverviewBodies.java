@@ -51,30 +51,35 @@ final class OverviewBodies {
                 overview.troubles().apply(scope).stream()
                         .map(each -> withProblem(each, statuses))
                         .toList();
-        return new OverviewStatsDto(
-                now,
-                counts(all),
-                versions,
-                outdated(versions, exempt, collectors.total(), newest),
-                all.configSync(),
-                overview.fleets().apply(scope),
-                count(collectors.fleets(), ""),
-                seen(overview.rollouts().apply(scope), scope),
-                Optional.of(overview.heldRevisions().apply(scope)),
-                Optional.of(overview.heldPromotions().apply(scope)).filter(held -> !held.isEmpty()),
-                Optional.of(statuses),
-                troubles.stream().anyMatch(SharedTroubleDto::droppingData)
-                        ? Optional.of(overview.flow().apply(scope))
-                        : Optional.empty(),
-                Optional.of(seen(overview.regressions().apply(scope), scope)),
-                gitops(gitops),
-                collectors,
-                troubles,
-                gitops,
-                server,
-                newest.flatMap(overview.release()),
-                managesTokens(caller) ? overview.expiringTokens().get() : List.of(),
-                scope.seesAll() ? Optional.of(overview.failingChannels().get()) : Optional.empty());
+        return OverviewStatsDto.withGeneratedAt(now)
+                .agents(counts(all))
+                .versions(versions)
+                .outdated(outdated(versions, exempt, collectors.total(), newest))
+                .configSync(all.configSync())
+                .fleets(overview.fleets().apply(scope))
+                .unassigned(count(collectors.fleets(), ""))
+                .activeRollouts(seen(overview.rollouts().apply(scope), scope))
+                .heldRevisions(Optional.of(overview.heldRevisions().apply(scope)))
+                .heldPromotions(
+                        Optional.of(overview.heldPromotions().apply(scope))
+                                .filter(held -> !held.isEmpty()))
+                .revisionStatuses(Optional.of(statuses))
+                .flow(
+                        troubles.stream().anyMatch(SharedTroubleDto::droppingData)
+                                ? Optional.of(overview.flow().apply(scope))
+                                : Optional.empty())
+                .regressions(Optional.of(seen(overview.regressions().apply(scope), scope)))
+                .gitops(gitops(gitops))
+                .facets(collectors)
+                .troubles(troubles)
+                .gitopsStatus(gitops)
+                .server(server)
+                .latestRelease(newest.flatMap(overview.release()))
+                .expiringTokens(managesTokens(caller) ? overview.expiringTokens().get() : List.of())
+                .failingChannels(
+                        scope.seesAll()
+                                ? Optional.of(overview.failingChannels().get())
+                                : Optional.empty());
     }
 
     /** Names the problem that shows an error for these agents, so that the cause is one item. */
@@ -96,15 +101,14 @@ final class OverviewBodies {
                                         && each.hosts().containsAll(hosts))
                         .map(ChangeProblemDto::key)
                         .min(Comparator.naturalOrder());
-        return new SharedTroubleDto(
-                trouble.state(),
-                trouble.droppingData(),
-                trouble.cause(),
-                trouble.count(),
-                trouble.fleets(),
-                trouble.agents(),
-                trouble.advice(),
-                key);
+        return SharedTroubleDto.withState(trouble.state())
+                .droppingData(trouble.droppingData())
+                .cause(trouble.cause())
+                .count(trouble.count())
+                .fleets(trouble.fleets())
+                .agents(trouble.agents())
+                .advice(trouble.advice())
+                .problemKey(key);
     }
 
     private static List<RolloutSummaryDto> seen(
@@ -119,16 +123,15 @@ final class OverviewBodies {
     }
 
     private static AgentCountsDto counts(AgentFacetsDto all) {
-        return new AgentCountsDto(
-                all.total(),
-                count(all.kinds(), "collector"),
-                count(all.kinds(), "read_only_collector"),
-                count(all.kinds(), "updater"),
-                count(all.status(), "online"),
-                count(all.status(), "offline"),
-                count(all.health(), "healthy"),
-                count(all.health(), "unhealthy"),
-                count(all.health(), "unknown"));
+        return AgentCountsDto.withTotal(all.total())
+                .collectors(count(all.kinds(), "collector"))
+                .readOnlyCollectors(count(all.kinds(), "read_only_collector"))
+                .updaters(count(all.kinds(), "updater"))
+                .online(count(all.status(), "online"))
+                .offline(count(all.status(), "offline"))
+                .healthy(count(all.health(), "healthy"))
+                .unhealthy(count(all.health(), "unhealthy"))
+                .healthUnknown(count(all.health(), "unknown"));
     }
 
     private static long count(List<FacetCountDto> counts, String value) {

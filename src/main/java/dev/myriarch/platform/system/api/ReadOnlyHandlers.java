@@ -88,13 +88,12 @@ public final class ReadOnlyHandlers {
     public ReadOnlyDto current() {
         ReadOnly state = readOnly.refresh();
         boolean isKnown = !state.equals(ReadOnly.NEVER);
-        return new ReadOnlyDto(
-                state.enabled(),
-                Optional.of(state.since()).filter(_ -> isKnown),
-                Optional.of(state.by()).filter(_ -> isKnown),
-                Optional.ofNullable(names.apply(Set.of(state.by())).get(state.by())),
-                Optional.of(state.reason()).filter(text -> !text.isEmpty()),
-                Optional.of(true).filter(_ -> readOnly.isRestoreHold()));
+        return ReadOnlyDto.withEnabled(state.enabled())
+                .since(Optional.of(state.since()).filter(_ -> isKnown))
+                .by(Optional.of(state.by()).filter(_ -> isKnown))
+                .byName(Optional.ofNullable(names.apply(Set.of(state.by())).get(state.by())))
+                .reason(Optional.of(state.reason()).filter(text -> !text.isEmpty()))
+                .restoreHold(Optional.of(true).filter(_ -> readOnly.isRestoreHold()));
     }
 
     private static Value.Mapping details(ReadOnly state) {

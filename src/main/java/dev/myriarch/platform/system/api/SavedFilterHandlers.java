@@ -129,13 +129,12 @@ public final class SavedFilterHandlers {
     }
 
     private static SavedFilterDto body(SavedFilter filter) {
-        return new SavedFilterDto(
-                filter.id(),
-                filter.owner().substring(filter.owner().indexOf(':') + 1),
-                filter.name(),
-                filter.page(),
-                filter.query(),
-                filter.shared(),
-                filter.createdAt());
+        return SavedFilterDto.withId(filter.id())
+                .userId(filter.owner().substring(filter.owner().indexOf(':') + 1))
+                .name(filter.name())
+                .page(filter.page())
+                .query(filter.query())
+                .shared(filter.shared())
+                .createdAt(filter.createdAt());
     }
 }

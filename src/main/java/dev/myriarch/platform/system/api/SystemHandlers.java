@@ -90,30 +90,31 @@ public final class SystemHandlers {
                         .max(Comparator.comparing(Replicas.Replica::heartbeatAt))
                         .map(Replicas.Replica::id);
         DatabaseVersion version = database.get();
-        return new SystemInfoDto(
-                server.version(),
-                BuildCommit.current(),
-                server.replica(),
-                leader,
-                alive.stream()
-                        .map(one -> replica(one, leader.equals(Optional.of(one.id()))))
-                        .toList(),
-                server.publicUrl().toString(),
-                server.opampEndpoint(),
-                new DatabaseInfoDto(true, version.server(), version.schema(), version.readOnly()),
-                server.startedAt(),
-                readOnly.get(),
-                certificateExpiry.get());
+        return SystemInfoDto.withVersion(server.version())
+                .commit(BuildCommit.current())
+                .replicaId(server.replica())
+                .leaderId(leader)
+                .replicas(
+                        alive.stream()
+                                .map(one -> replica(one, leader.equals(Optional.of(one.id()))))
+                                .toList())
+                .publicUrl(server.publicUrl().toString())
+                .opampEndpoint(server.opampEndpoint())
+                .database(
+                        new DatabaseInfoDto(
+                                true, version.server(), version.schema(), version.readOnly()))
+                .startedAt(server.startedAt())
+                .readOnly(readOnly.get())
+                .certificateExpiresAt(certificateExpiry.get());
     }
 
     private static ReplicaDto replica(Replicas.Replica replica, boolean leader) {
-        return new ReplicaDto(
-                replica.id(),
-                replica.version(),
-                replica.startedAt(),
-                replica.heartbeatAt(),
-                leader,
-                replica.connections());
+        return ReplicaDto.withId(replica.id())
+                .version(replica.version())
+                .startedAt(replica.startedAt())
+                .lastHeartbeatAt(replica.heartbeatAt())
+                .isLeader(leader)
+                .connections(replica.connections());
     }
 
     /**
