@@ -12,6 +12,7 @@ import dev.myriarch.delivery.rollout.decision.AgentView.Wanted;
 import dev.myriarch.delivery.rollout.decision.UpdaterView;
 import dev.myriarch.fleet.agent.ConfigProof;
 import dev.myriarch.fleet.agent.Connection;
+import dev.myriarch.fleet.agent.ReplicaCount;
 import dev.myriarch.fleet.agent.Reported;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -132,9 +133,12 @@ public record TestAgent(AgentView view) {
 
     /** It reconnects with another collector process, which is healthy already. */
     public TestAgent restarted(Instant at) {
-        TestAgent back = online(at).healthy(at);
-        History history = back.view.history();
-        return back.with(
+        return online(at).healthy(at).processChanged(at);
+    }
+
+    private TestAgent processChanged(Instant at) {
+        History history = view.history();
+        return with(
                 new History(
                         history.fault(),
                         history.rejection(),
@@ -242,7 +246,14 @@ public record TestAgent(AgentView view) {
     /** The health of a standalone Bridge. */
     public TestAgent readyPods(int ready, int desired, Instant at) {
         Health health = new Health(ready == desired, ready + "/" + desired, "", at);
-        return health.healthy() ? with(health) : faulty(health, health.status());
+        boolean rose =
+                view.running()
+                        .health()
+                        .flatMap(last -> ReplicaCount.parse(last.status()))
+                        .filter(last -> ready > last.ready())
+                        .isPresent();
+        TestAgent agent = rose ? processChanged(at) : this;
+        return health.healthy() ? agent.with(health) : agent.faulty(health, health.status());
     }
 
     private TestAgent faulty(Health health, String cause) {

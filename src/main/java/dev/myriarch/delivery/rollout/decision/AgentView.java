@@ -181,7 +181,8 @@ public record AgentView(
      * @param rejection the error of {@link Wanted#failed}, also after the supervisor's own
      *     rollback; may be empty
      * @param longGapEndedAt when it last reconnected after more than {@code Connection.SHORT_GAP}
-     * @param processChangedAt when it last reconnected with another collector process
+     * @param processChangedAt when it last reconnected with another collector process; for a
+     *     Bridge's workload, when the number of ready pods last rose
      * @param restartedAt when it first reported another process since {@link Change.RestartAgent}
      */
     public record History(

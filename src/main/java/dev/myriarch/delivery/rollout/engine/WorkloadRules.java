@@ -18,8 +18,10 @@ import java.util.Optional;
  * Decides whether the workload of a standalone Bridge has finished its rolling restart. The Bridge
  * reports a configuration as applied before any pod has it, and is unhealthy whenever the number of
  * ready pods is not the desired one. Until the apply timeout, such a report is therefore no fault.
- * It is also the only evidence of a replaced pod: a Deployment whose new pod never gets ready keeps
- * its old ones, and stays healthy.
+ *
+ * <p>Only a rise in the number of ready pods is evidence that a pod runs the new ConfigMap. A
+ * Deployment whose new pod never gets ready keeps its old ones and stays healthy, also after it is
+ * scaled down.
  */
 final class WorkloadRules {
     private WorkloadRules() {}
@@ -47,11 +49,12 @@ final class WorkloadRules {
                         .map(Reported.RemoteConfig::at)
                         .filter(offered::isAfter)
                         .orElse(offered);
+        Instant unhealthyAt = agent.history().fault().map(AgentView.Fault::at).orElse(written);
         Optional<Instant> changed =
                 agent.history()
-                        .fault()
-                        .map(AgentView.Fault::at)
-                        .filter(at -> !at.isBefore(written));
+                        .processChangedAt()
+                        .filter(at -> !at.isBefore(written))
+                        .map(at -> ApplyRules.latest(at, unhealthyAt));
         Instant deadline = ApplyRules.deadline(context, agent, offered);
         if (health.healthy() && changed.filter(deadline::isAfter).isPresent()) {
             return changed.filter(bakeStart::isBefore)

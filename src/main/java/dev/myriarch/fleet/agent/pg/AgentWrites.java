@@ -6,6 +6,7 @@ import dev.myriarch.fleet.agent.ConfigFailure;
 import dev.myriarch.fleet.agent.ConfigProof;
 import dev.myriarch.fleet.agent.Description;
 import dev.myriarch.fleet.agent.HealthTransition;
+import dev.myriarch.fleet.agent.ReplicaCount;
 import dev.myriarch.fleet.agent.Reported;
 import dev.myriarch.fleet.agent.ReportedFields;
 import dev.myriarch.fleet.agent.ShortCause;
@@ -55,6 +56,9 @@ final class AgentWrites {
 
     /** Whether all health among the changes says that it starts, so that a stored cause stays. */
     private boolean onlyStarts = true;
+
+    /** The ready pods of a Bridge's workload in the last health among the changes. */
+    private Optional<Long> readyPods = Optional.empty();
 
     private AgentWrites(AgentId id, Optional<UUID> connection, Instant now) {
         this.id = id;
@@ -251,6 +255,19 @@ final class AgentWrites {
         if (!healthy && !HealthTransition.matches(tree)) {
             report().instant("fault_at", now).text("fault_cause", cause);
         }
+        if (tree.at("status") instanceof Value.Text(String status)) {
+            ReplicaCount.parse(status).ifPresent(count -> readyPods(count.ready()));
+        }
+    }
+
+    /** The statement compares the first count with the stored one. */
+    private void readyPods(long ready) {
+        if (readyPods.isEmpty()) {
+            report().value("first_ready_pods", Value.of(ready));
+        } else if (ready > readyPods.get()) {
+            report().value("ready_pods_rose", Value.of(true));
+        }
+        readyPods = Optional.of(ready);
     }
 
     private static String updateState(UpdateAttempt update) {

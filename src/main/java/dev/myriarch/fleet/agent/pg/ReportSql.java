@@ -70,6 +70,13 @@ final class ReportSql {
                 = agents.health #> '{components,extensions,statusTime}') IS NOT TRUE\
             """;
 
+    /** Whether a Bridge's workload has more ready pods than in the report before. */
+    private static final String NEW_POD =
+            """
+            given.ready_pods_rose
+              OR given.first_ready_pods > substring(agents.health ->> 'status' FROM '^([0-9]{1,6})/')::integer\
+            """;
+
     /**
      * A report counts as heard at once, because the flush of those times passes over rows that are
      * being written. A bridge keeps no effective configuration, and a proof that comes alone is
@@ -80,7 +87,8 @@ final class ReportSql {
             UPDATE agents SET %1$s, last_seen_at = GREATEST(last_seen_at, given.updated_at),
               health_cause = CASE WHEN given.only_starts AND agents.health_cause <> ''
                 THEN agents.health_cause ELSE COALESCE(given.health_cause, agents.health_cause) END,
-              process_changed_at = CASE WHEN agents.health_at < agents.connected_at AND %4$s
+              process_changed_at = CASE WHEN %5$s
+                OR (given.first_ready_pods IS NULL AND agents.health_at < agents.connected_at AND %4$s)
                 THEN given.health_at ELSE agents.process_changed_at END,
               restarted_at = CASE WHEN agents.restarted_at = 'infinity' AND agents.restart_requested_at IS NULL AND %4$s
                 THEN given.health_at ELSE agents.restarted_at END
@@ -100,10 +108,11 @@ final class ReportSql {
                                             .collect(
                                                     Collectors.joining(
                                                             ", ",
-                                                            "holder uuid, health_cause text, only_starts boolean, ",
+                                                            "holder uuid, health_cause text, only_starts boolean, first_ready_pods integer, ready_pods_rose boolean, ",
                                                             ""))),
                             AgentSql.HELD,
-                            NEW_PROCESS);
+                            NEW_PROCESS,
+                            NEW_POD);
 
     private ReportSql() {}
 

@@ -6,9 +6,12 @@ import dev.myriarch.delivery.rollout.Policies;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutLab;
 import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.fleet.agent.ReplicaCount;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rolling restart of a standalone Bridge's workload with two pods. */
 class WorkloadRulesTest {
@@ -25,7 +28,11 @@ class WorkloadRulesTest {
     }
 
     private void ready(int pods) {
-        lab.after(SECOND).agent(0, agent -> agent.readyPods(pods, 2, lab.now)).tick();
+        ready(pods, 2);
+    }
+
+    private void ready(int pods, int desired) {
+        lab.after(SECOND).agent(0, agent -> agent.readyPods(pods, desired, lab.now)).tick();
     }
 
     private void assertSucceedsAfterTheBakeTime() {
@@ -84,12 +91,33 @@ class WorkloadRulesTest {
         assertFailed("no replaced pod");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"2/1 1/1", "2/3 2/2", "1/2 1/1"})
+    void scalingAStuckWorkloadProvesNothing(String reports) {
+        for (String report : reports.split(" ", -1)) {
+            ReplicaCount count = ReplicaCount.parse(report).orElseThrow();
+            ready((int) count.ready(), (int) count.total());
+        }
+        lab.after(APPLY_TIMEOUT);
+        assertFailed("no replaced pod");
+    }
+
+    @Test
+    void scalingAfterAReplacementStartsTheBakeTimeAgain() {
+        ready(3);
+        ready(2);
+        lab.after(BAKE_TIME.dividedBy(2));
+        ready(2, 1);
+        ready(1, 1);
+        assertSucceedsAfterTheBakeTime();
+    }
+
     @Test
     void restartsOfTheBridgeAreNoCrashLoop() {
         ready(1);
         ready(2);
         for (int restart = 0; restart < 3; restart++) {
-            lab.after(SECOND).agent(0, agent -> agent.restarted(lab.now).readyPods(2, 2, lab.now));
+            lab.after(SECOND).agent(0, agent -> agent.online(lab.now).readyPods(2, 2, lab.now));
             lab.tick();
         }
         assertThat(lab.after(BAKE_TIME).status(0)).isEqualTo(TargetStatus.SUCCEEDED);

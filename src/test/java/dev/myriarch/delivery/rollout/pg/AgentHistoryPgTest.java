@@ -131,6 +131,36 @@ class AgentHistoryPgTest {
         assertThat(history().processChangedAt()).contains(START.plusSeconds(12));
     }
 
+    private static AgentWrite pods(int ready, int desired) {
+        return new AgentWrite.Health(
+                ready == desired, Value.ofTexts(Map.of("status", ready + "/" + desired)));
+    }
+
+    @Test
+    void keepsWhenAWorkloadLastGainedAReadyPod() {
+        report(2, pods(2, 2));
+        report(5, pods(3, 2), pods(2, 2));
+        assertThat(history().processChangedAt()).contains(START.plusSeconds(5));
+
+        report(7, pods(1, 2), pods(2, 2), pods(1, 2));
+        assertThat(history().processChangedAt()).contains(START.plusSeconds(7));
+
+        gap(10, 12);
+        report(13, pods(2, 2));
+        assertThat(history().processChangedAt()).contains(START.plusSeconds(13));
+    }
+
+    @Test
+    void scalingDownAndARestartOfTheBridgeAreNoNewPod() {
+        report(2, pods(3, 3));
+        report(5, pods(3, 2), pods(2, 2));
+        report(7, pods(2, 3));
+        gap(10, 12);
+        report(13, pods(2, 2));
+
+        assertThat(history().processChangedAt()).isEmpty();
+    }
+
     @Test
     void aNewerStatusOfAComponentIsNoOtherProcess() {
         gap(10, 12);
