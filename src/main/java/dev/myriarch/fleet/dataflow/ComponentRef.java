@@ -28,8 +28,17 @@ public record ComponentRef(FlowComponentKind kind, String id) implements Compara
     }
 
     public boolean isInert() {
+        return INERT.contains(type());
+    }
+
+    /** OpenSearch's exporter retries one record of a refused request, and counts none as failed. */
+    public boolean losesItemsOnRetry() {
+        return kind == FlowComponentKind.EXPORTER && type().equals("opensearch");
+    }
+
+    private String type() {
         int slash = id.indexOf('/');
-        return INERT.contains(slash < 0 ? id : id.substring(0, slash));
+        return slash < 0 ? id : id.substring(0, slash);
     }
 
     /** A receiver that {@code receiver_creator} starts for a pod or port, and ends with it. */

@@ -42,6 +42,8 @@ public record Queued(Optional<Instant> fullAt) {
         return figures.components().keySet().stream()
                 .anyMatch(key ->
                         figures.of(key).isFull()
+                                || (key.component().losesItemsOnRetry()
+                                        && DroppingRule.isStuck(figures.of(key)))
                                 || figures.of(key).refused() > 0
                                 || (figures.of(key).failed() > 0
                                         && !isKeptOverStop(key, samples, index)));

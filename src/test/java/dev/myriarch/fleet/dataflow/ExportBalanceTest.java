@@ -84,6 +84,27 @@ class ExportBalanceTest {
         }
     }
 
+    /** Its exporter keeps one record of each request that it retries, and counts no failure. */
+    @Test
+    void aStalledQueueForOpenSearchIsNotSafe() {
+        var exporter =
+                new ComponentSignal(
+                        new ComponentRef(FlowComponentKind.EXPORTER, "opensearch/errors"),
+                        FlowSignal.LOGS);
+        for (int report = 1; report <= 6; report++) {
+            MetricsReport time = collector.report(0, 0, 0, 0, 0);
+            var stalled = new ComponentFigures(0, 0, 25, 0, 900.0 * report, 1_000_000);
+            add(
+                    new MetricsReport(
+                            time.startNanos(),
+                            time.timeNanos(),
+                            false,
+                            new FlowFigures(Map.of(exporter, stalled), 0, 0)));
+        }
+        assertThat(dropping).map(Dropping::reason).contains(Dropping.Reason.QUEUE_STALLED);
+        assertThat(queued()).isEmpty();
+    }
+
     @Test
     void aQueueThatHasRefusedItemsIsNoLongerSafe() {
         play("25 25 0 0 0, 50 25 0 900 1, 75 25 0 1800 1");
