@@ -194,6 +194,15 @@ final class CatchUpReasons {
                                     List.of(
                                             HistoryAction.manual(
                                                     Kind.OTHER, "roll out a new commit")));
+            // Neither waiting nor a resync helps: a Bridge ignores what it received last.
+            case FOREIGN_CONFIG_MAP ->
+                    Code.NOT_APPLIED
+                            .because("its ConfigMap has another configuration")
+                            .withActions(
+                                    List.of(
+                                            HistoryAction.manual(
+                                                    Kind.OTHER,
+                                                    "stop whatever edits the ConfigMap, then restart the Bridge to overwrite it")));
             case APPLYING ->
                     Code.NOT_APPLIED.because("it has not reported its configuration as applied");
             case OFFLINE ->

@@ -110,6 +110,8 @@ public interface HistoryStore {
         NOT_OFFERED,
         /** It keeps its configuration after a restore. */
         KEPT,
+        /** The ConfigMap of a standalone Bridge has none of the server's configurations. */
+        FOREIGN_CONFIG_MAP,
         APPLYING,
         OFFLINE
     }

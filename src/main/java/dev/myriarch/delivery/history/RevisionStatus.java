@@ -173,7 +173,10 @@ public record RevisionStatus(
         if (own.sync().equals("drift")) {
             return Optional.of(Lack.NOT_OFFERED);
         }
-        return Optional.of(agent.keepsConfig() ? Lack.KEPT : Lack.APPLYING);
+        if (agent.keepsConfig()) {
+            return Optional.of(Lack.KEPT);
+        }
+        return Optional.of(agent.hasForeignConfigMap() ? Lack.FOREIGN_CONFIG_MAP : Lack.APPLYING);
     }
 
     /**

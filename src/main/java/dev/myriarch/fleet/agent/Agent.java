@@ -2,6 +2,7 @@ package dev.myriarch.fleet.agent;
 
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.AgentKind;
+import dev.myriarch.platform.domain.RemoteConfigStatus;
 import java.time.Instant;
 import java.util.Objects;
 
@@ -36,6 +37,17 @@ public record Agent(
     /** Whether a copy of the agent's machine has claimed its identity within the last hour. */
     public boolean hasCopy() {
         return upkeep.conflict().filter(conflict -> conflict.showsCopy(connection)).isPresent();
+    }
+
+    /**
+     * Whether it is a standalone Bridge whose ConfigMap has none of the server's configurations.
+     */
+    public boolean hasForeignConfigMap() {
+        return kind == AgentKind.BRIDGE
+                && assignment.sync().equals("pending")
+                && reported.remoteConfig()
+                        .filter(status -> status.status() == RemoteConfigStatus.UNSET)
+                        .isPresent();
     }
 
     /** Whether it keeps a configuration that can be newer than the one in a restored backup. */

@@ -280,6 +280,18 @@ final class CommitStatesTest {
     }
 
     @Test
+    void aBridgeWithAnEditedConfigMapIsRestarted() {
+        NextStep step =
+                NextSteps.choose(
+                        new HistoryReader.View(Optional.empty(), Map.of()),
+                        FleetScope.EVERYTHING,
+                        "f",
+                        CatchUpReasons.ofHost(HistoryStore.Lack.FOREIGN_CONFIG_MAP));
+
+        assertThat(step.answers()).singleElement().asString().contains("restart the Bridge");
+    }
+
+    @Test
     void onlyTheFleetOfAHeldChangeIsToldToHaveItApproved() {
         assertThat(choose(Code.HELD_BACK, "", "").kind()).isEqualTo(NextStep.Kind.WAIT);
         assertThat(choose(Code.HELD_BACK, "", "", Fact.OWN_HELD_CHANGE).answers())

@@ -159,6 +159,21 @@ final class FleetHistoryPgTest {
     }
 
     @Test
+    void aBridgeAndItsFleetNameAnEditedConfigMap() {
+        database.database()
+                .update(
+                        """
+                        UPDATE agents SET kind = 'bridge', remote_config_status = 'unset', remote_config_hash = NULL
+                        WHERE id = ?
+                        """,
+                        parameters -> parameters.uuid(FleetInDatabase.id(1).uuid()));
+        histories.record();
+
+        assertThat(List.of(fleet(), histories.ofAgent(1).text()))
+                .allMatch(each -> each.endsWith("its ConfigMap has another configuration"));
+    }
+
+    @Test
     void aCommitThatReturnsToARolledBackChangeDoesNotWaitForARollout() {
         commit("r2", PPROF);
         act(OperatorAction.ROLLBACK);

@@ -21,7 +21,7 @@ final class LackingHostsPg {
               coalesce((SELECT cause FROM agent_listing WHERE agent_id = example.id AND example.lack = 'FAILED'), '') AS error
             FROM (SELECT count(*) - count(lack) AS have, count(lack) AS lacking,
               count(lack) FILTER (WHERE is_kept) AS kept FROM member) counts
-            LEFT JOIN (SELECT id, host_name, lack, array_position('{RENDER_ERROR,FAILED,NOT_OFFERED,KEPT,APPLYING,OFFLINE}', lack) AS rank,
+            LEFT JOIN (SELECT id, host_name, lack, array_position('{RENDER_ERROR,FAILED,NOT_OFFERED,KEPT,FOREIGN_CONFIG_MAP,APPLYING,OFFLINE}', lack) AS rank,
               count(*) OVER (PARTITION BY lack) AS alike
               FROM member WHERE lack IS NOT NULL ORDER BY rank, host_name LIMIT 10) example ON true
             ORDER BY rank, host_name
@@ -33,6 +33,8 @@ final class LackingHostsPg {
               SELECT id, host_name, CASE WHEN assignment_error <> '' THEN 'RENDER_ERROR' WHEN config_sync = 'in_sync' THEN NULL
                 WHEN config_sync = 'failed' THEN 'FAILED' WHEN NOT online THEN 'OFFLINE'
                 WHEN config_sync = 'pending' AND %1$s THEN 'KEPT'
+                WHEN config_sync = 'pending' AND kind = 'bridge' AND remote_config_status = 'unset'
+                  AND remote_config_at IS NOT NULL THEN 'FOREIGN_CONFIG_MAP'
                 WHEN config_sync = 'pending' THEN 'APPLYING' ELSE 'NOT_OFFERED' END AS lack, %1$s AS is_kept
               FROM agents a WHERE fleet_name = ? AND (kind = 'collector' OR assigned_config_hash IS NOT NULL))
             """

@@ -242,6 +242,10 @@ final class AgentCause {
                     "cannot be configured: it lacks the capability "
                             + Capabilities.ACCEPTS_REMOTE_CONFIG.text());
         }
+        if (agent.hasForeignConfigMap()) {
+            return Optional.of(
+                    "its ConfigMap has another configuration; restart the Bridge to overwrite it");
+        }
         boolean applying =
                 agent.reported()
                         .remoteConfig()

@@ -137,9 +137,11 @@ class BridgePgTest {
 
         pod.reportFile(THEIRS);
         assertThat(sync()).isEqualTo("pending");
+        assertThat(harness.agent(ID).hasForeignConfigMap()).isTrue();
 
         pod.reportFile(OURS);
         assertThat(sync()).isEqualTo("in_sync");
+        assertThat(harness.agent(ID).hasForeignConfigMap()).isFalse();
     }
 
     @Test
