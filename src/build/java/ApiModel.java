@@ -3,6 +3,9 @@ import java.util.Optional;
 
 /** What the generator knows of the document, in the order of the document. */
 record ApiModel(List<Operation> operations, List<Schema> schemas) {
+    /**
+     * @param result the schema of its successful JSON response
+     */
     record Operation(
             String method,
             String pattern,
@@ -12,7 +15,8 @@ record ApiModel(List<Operation> operations, List<Schema> schemas) {
             boolean isForHosts,
             String deprecatedSince,
             int maxBodyBytes,
-            List<Parameter> query) {}
+            List<Parameter> query,
+            Optional<String> result) {}
 
     /** A query parameter; one that repeats is an array of {@code type}. */
     record Parameter(String name, Type type, Occurs occurs, Optional<String> fallback) {}

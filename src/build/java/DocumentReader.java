@@ -23,8 +23,7 @@ final class DocumentReader {
         for (String name : names) {
             records.add(types.schema(name, schemas.child(name).named("schema " + name)));
         }
-        Optional<Node> shared = components.optional("parameters");
-        return new ApiModel(operations(document.child("paths"), shared, types), records);
+        return new ApiModel(operations(document.child("paths"), components, types), records);
     }
 
     private static Object load(String yaml) {
@@ -36,7 +35,7 @@ final class DocumentReader {
     }
 
     private static List<ApiModel.Operation> operations(
-            Node paths, Optional<Node> shared, TypeReader types) {
+            Node paths, Node components, TypeReader types) {
         List<ApiModel.Operation> operations = new ArrayList<>();
         Set<String> identifiers = new HashSet<>();
         for (String pattern : paths.map().keySet()) {
@@ -51,7 +50,12 @@ final class DocumentReader {
                     continue;
                 }
                 ApiModel.Operation operation =
-                        operation(method, pattern, path.child(method).named(where), shared, types);
+                        operation(
+                                method,
+                                pattern,
+                                path.child(method).named(where),
+                                components,
+                                types);
                 if (!identifiers.add(operation.operationId())) {
                     throw new DocumentException(
                             where,
@@ -64,7 +68,7 @@ final class DocumentReader {
     }
 
     private static ApiModel.Operation operation(
-            String method, String pattern, Node node, Optional<Node> shared, TypeReader types) {
+            String method, String pattern, Node node, Node components, TypeReader types) {
         String permission = node.text("x-permission");
         if (!permission.matches("[a-z_]+(:[a-z_]+)?")) {
             throw new DocumentException(
@@ -86,7 +90,8 @@ final class DocumentReader {
                 isForHosts(node, permission),
                 deprecatedSince(node),
                 maxBodyBytes(node),
-                query(node, shared, types));
+                query(node, components, types),
+                result(node, components, types));
     }
 
     /** An operation that needs a role is for users. Any other one has to declare its callers. */
@@ -126,10 +131,10 @@ final class DocumentReader {
     }
 
     private static List<ApiModel.Parameter> query(
-            Node operation, Optional<Node> shared, TypeReader types) {
+            Node operation, Node components, TypeReader types) {
         List<ApiModel.Parameter> parameters = new ArrayList<>();
         for (Node entry : operation.list("parameters")) {
-            Node parameter = resolve(entry, shared);
+            Node parameter = resolve(entry, components, "parameter");
             if (parameter.text("in").equals("query") && !parameter.isAlias()) {
                 parameters.add(types.parameter(parameter));
             }
@@ -137,20 +142,38 @@ final class DocumentReader {
         return parameters;
     }
 
-    private static Node resolve(Node entry, Optional<Node> shared) {
+    private static Optional<String> result(Node operation, Node components, TypeReader types) {
+        return operation.optional("responses").stream()
+                .flatMap(all ->
+                        all.map().keySet().stream()
+                                .filter(status -> status.startsWith("2"))
+                                .map(all::child))
+                .flatMap(each -> resolve(each, components, "response").optional("content").stream())
+                .flatMap(content -> content.optional("application/json").stream())
+                .flatMap(json -> types.referenced(json.child("schema")).stream())
+                .findFirst();
+    }
+
+    /**
+     * @param kind parameter or response
+     */
+    private static Node resolve(Node entry, Node components, String kind) {
         Optional<String> reference = entry.optionalText("$ref");
         if (reference.isEmpty()) {
             return entry;
         }
-        String name = reference.get().replace("#/components/parameters/", "");
-        return shared.flatMap(node -> node.optional(name))
+        String name = reference.get().replace("#/components/" + kind + "s/", "");
+        return components
+                .optional(kind + "s")
+                .flatMap(node -> node.optional(name))
                 .orElseThrow(() ->
                         new DocumentException(
                                 entry.where(),
                                 reference.get()
-                                        + " is not there; add it to"
-                                        + " components.parameters"))
-                .named("parameter " + name);
+                                        + " is not there; add it to components."
+                                        + kind
+                                        + "s"))
+                .named(kind + " " + name);
     }
 
     /** A part of the document that knows where it is. */

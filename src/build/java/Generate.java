@@ -6,8 +6,8 @@ import java.util.TreeMap;
 
 /**
  * Writes package {@code dev.myriarch.platform.gen} from the OpenAPI document: the operations and
- * one record per schema. Runs from source in the Maven phase generate-sources, before anything is
- * compiled.
+ * one record per schema, and below it the views of responses. Runs from source in the Maven phase
+ * generate-sources, before anything is compiled.
  *
  * <p>The same document gives the same bytes, and a file that did not change is not touched, so an
  * incremental build compiles nothing anew.
@@ -38,6 +38,8 @@ public final class Generate {
         for (ApiModel.Schema schema : model.schemas()) {
             files.put(RecordSource.className(schema.name()) + ".java", RecordSource.of(schema));
         }
+        Map<String, String> views = ViewSource.files(model);
         new OutputDirectory(output.resolve("dev/myriarch/platform/gen")).write(files);
+        new OutputDirectory(output.resolve("dev/myriarch/platform/gen/view")).write(views);
     }
 }

@@ -78,7 +78,7 @@ final class OperationSource {
                 + ")";
     }
 
-    private static String constantName(String operationId) {
+    static String constantName(String operationId) {
         return operationId.replaceAll("([a-z0-9])([A-Z])", "$1_$2").toUpperCase(Locale.ROOT);
     }
 

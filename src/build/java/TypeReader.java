@@ -100,6 +100,11 @@ final class TypeReader {
                 fallback);
     }
 
+    /** The name of the schema that a node refers to; empty if it is written in place. */
+    Optional<String> referenced(DocumentReader.Node node) {
+        return node.optionalText("$ref").map(each -> reference(node, each).schema());
+    }
+
     private ApiModel.Type type(DocumentReader.Node node) {
         Optional<String> reference = node.optionalText("$ref");
         if (reference.isPresent()) {
@@ -131,7 +136,7 @@ final class TypeReader {
         };
     }
 
-    private ApiModel.Type reference(DocumentReader.Node node, String reference) {
+    private ApiModel.Type.Reference reference(DocumentReader.Node node, String reference) {
         String name = reference.replace(REFERENCE, "");
         if (!reference.startsWith(REFERENCE) || !schemas.contains(name)) {
             throw new DocumentException(

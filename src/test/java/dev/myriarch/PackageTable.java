@@ -606,6 +606,11 @@ final class PackageTable {
                 api("system.api", "system"),
                 rule("gen", "base: values and errors", "json: bodies"),
                 rule(
+                        "gen.view",
+                        "base: values",
+                        "json: shows a field of another type",
+                        "gen: the operations"),
+                rule(
                                 "myrctl",
                                 "cli: --build-info",
                                 "audit: follows the chain through an export",
@@ -621,7 +626,7 @@ final class PackageTable {
                                 "blueprint, blueprint.collector, blueprint.render: what a rendering gives",
                                 "gitops.model, gitops.parse, gitops.schema, gitops.sync, gitops.validate: the checks of the server",
                                 "gitops.io: reads the folder as the server does",
-                                "gen: the operations of the contract",
+                                "gen, gen.view: the operations and responses of the contract",
                                 "http.tls: authorities from PEM files",
                                 "http.assets, http.filter, http.rest: serves the page of edit",
                                 "outbound: calls a Prometheus, downloads a collector, and sends it test data",

@@ -9,6 +9,9 @@ paths:
         - name: color
           in: query
           schema: {type: array, items: {type: string, enum: [red, green]}}
+      responses:
+        "200": {$ref: "#/components/responses/Sample"}
+        "404": {description: None}
   /samples/{id}:
     delete:
       operationId: deleteSample
@@ -20,6 +23,11 @@ paths:
           in: path
           schema: {type: string, format: uuid}
 components:
+  responses:
+    Sample:
+      content:
+        application/json:
+          schema: {$ref: "#/components/schemas/Sample"}
   parameters:
     size:
       name: size

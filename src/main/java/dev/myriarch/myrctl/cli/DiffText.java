@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.cli;
 
 import dev.myriarch.lib.base.Plural;
-import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.gen.view.RolloutChangeView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -27,21 +27,21 @@ public final class DiffText {
 
     private DiffText() {}
 
-    /** A {@code RolloutChange} of the API, in the plan of a command that has {@code --dry-run}. */
-    public static String of(Value change) {
-        long agents = change.at("agents") instanceof Value.Int(var number) ? number.longValue() : 0;
-        return header(agents) + shortened(hunks(change), "--dry-run --output json");
+    /** A change in the plan of a command that has {@code --dry-run}. */
+    public static String of(RolloutChangeView change) {
+        return header(change.agents()) + shortened(hunks(change), "--dry-run --output json");
     }
 
     public static String header(long agents) {
         return "--- now: %1$s\n+++ then: %1$s\n".formatted(Plural.of(agents, "agent"));
     }
 
-    /** The whole diff of a {@code RolloutChange}, or a line that says why it has none. */
-    public static String hunks(Value change) {
-        if (!(change.at("diff") instanceof Value.Text(String diff))) {
+    /** The whole diff, or a line that says why it has none. */
+    public static String hunks(RolloutChangeView change) {
+        if (!change.diffIsPresent()) {
             return "(not compared)\n";
         }
+        String diff = change.diff();
         return diff.isEmpty()
                 ? "(only secrets change)\n"
                 : diff.lines().map(OutputText::plain).collect(Collectors.joining("\n", "", "\n"));

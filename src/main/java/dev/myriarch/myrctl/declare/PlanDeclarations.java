@@ -7,9 +7,12 @@ import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.report.Markdown;
 import dev.myriarch.platform.gen.GitOpsPlanDeclarationDto;
+import dev.myriarch.platform.gen.view.GitOpsPlanDeclarationView;
+import dev.myriarch.platform.gen.view.GitOpsPlanMissingFactorView;
+import dev.myriarch.platform.gen.view.GitOpsPlanView;
+import dev.myriarch.platform.gen.view.View;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,8 +22,7 @@ import java.util.stream.Stream;
 
 /** The declarations in the response to a plan. */
 public final class PlanDeclarations {
-    private static final String DRAFTS = "missingDeclarations";
-    private static final String FACTORS = "missingFactors";
+    /** Not in the API: {@link #withMeasured} adds it. */
     private static final String WARNINGS = "sampleWarnings";
 
     private PlanDeclarations() {}
@@ -32,20 +34,20 @@ public final class PlanDeclarations {
      * @param measured has only the ranges and drops of the samples; it gets the server's other
      *     entries
      */
-    public static Value withMeasured(
-            Value plan,
+    public static GitOpsPlanView withMeasured(
+            GitOpsPlanView plan,
             DeclarationPlanner measured,
             Snapshot repository,
             Set<String> named,
             List<String> warnings) {
         List<Subject> subjects = measured.subjects();
         List<Value> drafts = new ArrayList<>();
-        for (Value draft : ResponseFields.list(plan, DRAFTS)) {
-            List<DeclaredEffect> effects = ChangeFiles.effects(ResponseFields.text(draft, "yaml"));
+        for (GitOpsPlanDeclarationView draft : plan.missingDeclarations()) {
+            List<DeclaredEffect> effects = ChangeFiles.effects(draft.yaml());
             if (effects.isEmpty()) {
-                drafts.add(draft);
+                drafts.add(draft.raw());
             }
-            for (String fleet : JsonObject.ofStored(draft, "plan").texts("fleets")) {
+            for (String fleet : draft.fleets()) {
                 effects.stream()
                         .filter(effect ->
                                 effect.type() != DeclaredEffect.Type.FACTOR
@@ -62,38 +64,32 @@ public final class PlanDeclarations {
                                 new GitOpsPlanDeclarationDto(
                                                 each.path(), each.fleets(), each.yaml())
                                         .toValue()));
-        Map<String, Value> fields = new LinkedHashMap<>(plan.entriesOrEmpty());
-        fields.put(DRAFTS, new Value.Sequence(drafts));
+        Map<String, Value> fields = new LinkedHashMap<>(plan.raw().entriesOrEmpty());
+        fields.put("missingDeclarations", new Value.Sequence(drafts));
         fields.put(
-                FACTORS,
-                new Value.Sequence(
-                        ResponseFields.list(plan, FACTORS).stream()
+                "missingFactors",
+                View.sequence(
+                        plan.missingFactors().stream()
                                 .filter(missing ->
                                         subjects.stream()
                                                 .map(MissingFactor::of)
                                                 .noneMatch(missingFactor(missing)::equals))
                                 .toList()));
         fields.put(WARNINGS, Value.ofTexts(warnings));
-        return new Value.Mapping(fields);
+        return new GitOpsPlanView(new Value.Mapping(fields));
     }
 
-    private static MissingFactor missingFactor(Value value) {
-        return new MissingFactor(
-                ResponseFields.text(value, "fleet"),
-                ResponseFields.text(value, "kind"),
-                ResponseFields.text(value, "component"),
-                ResponseFields.text(value, "signal"));
+    private static MissingFactor missingFactor(GitOpsPlanMissingFactorView value) {
+        return new MissingFactor(value.fleet(), value.kind(), value.component(), value.signal());
     }
 
-    public static List<String> warnings(Value plan) {
-        JsonObject fields = JsonObject.ofStored(plan, "plan");
+    public static List<String> warnings(GitOpsPlanView plan) {
+        JsonObject fields = JsonObject.ofStored(plan.raw(), "plan");
         List<MissingFactor> missing =
-                ResponseFields.list(plan, FACTORS).stream()
-                        .map(PlanDeclarations::missingFactor)
-                        .toList();
+                plan.missingFactors().stream().map(PlanDeclarations::missingFactor).toList();
         Stream<DeclaredEffect> proposed =
-                ResponseFields.list(plan, DRAFTS).stream()
-                        .map(each -> ResponseFields.text(each, "yaml"))
+                plan.missingDeclarations().stream()
+                        .map(each -> each.yaml())
                         .flatMap(each -> ChangeFiles.effects(each).stream());
         return Stream.of(
                         fields.texts(WARNINGS),
@@ -105,12 +101,9 @@ public final class PlanDeclarations {
     }
 
     /** One block for each file. */
-    public static List<String> blocks(Value plan, boolean isMarkdown) {
-        return ResponseFields.list(plan, DRAFTS).stream()
-                .map(each ->
-                        ChangeFiles.text(
-                                ResponseFields.text(each, "path"),
-                                ResponseFields.text(each, "yaml")))
+    public static List<String> blocks(GitOpsPlanView plan, boolean isMarkdown) {
+        return plan.missingDeclarations().stream()
+                .map(each -> ChangeFiles.text(each.path(), each.yaml()))
                 .map(text ->
                         isMarkdown
                                 ? "\nIf this is intended, add this file, or run `myrctl add change` (with `--collector` for a measured range):\n\n"

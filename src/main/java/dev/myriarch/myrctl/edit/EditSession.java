@@ -10,7 +10,7 @@ import dev.myriarch.myrctl.edit.preview.DraftPreviewer;
 import dev.myriarch.myrctl.edit.preview.PreviewSample;
 import dev.myriarch.myrctl.edit.save.ReviewSamples;
 import dev.myriarch.myrctl.edit.save.SavePlan;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.ViewValues;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -195,7 +195,7 @@ final class EditSession implements AutoCloseable {
             EditState state = state();
             if (!state.issues().isEmpty()) {
                 throw conflict(
-                        ResponseFields.text(state.issues().getFirst(), "message")
+                        ViewValues.text(state.issues().getFirst().at("message"))
                                 + "; correct it or undo the edit before you save");
             }
             SavePlan planned = workspace.plan(state.target().draft(), forReview(state), request);

@@ -13,7 +13,7 @@ import dev.myriarch.myrctl.edit.draft.Draft;
 import dev.myriarch.myrctl.edit.draft.FleetRendering;
 import dev.myriarch.myrctl.edit.preview.TextSamples;
 import dev.myriarch.myrctl.pipeline.PipelineException;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.ViewValues;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -65,9 +65,9 @@ record EditTarget(Draft draft, Value view, String fleet, String pipeline) {
     FleetRendering rendering() {
         if (draft.after().isEmpty()) {
             String problems =
-                    ResponseFields.list(view, "problems").stream()
+                    view.at("problems").elementsOrEmpty().stream()
                             .limit(3)
-                            .map(each -> ResponseFields.text(each, "message"))
+                            .map(each -> ViewValues.text(each.at("message")))
                             .collect(Collectors.joining("; "));
             throw new PipelineException(
                     "the fleet %s does not render: %s".formatted(fleet, problems));
@@ -104,7 +104,7 @@ record EditTarget(Draft draft, Value view, String fleet, String pipeline) {
                                         "message",
                                         Value.of(
                                                 "the collector rejects "
-                                                        + ResponseFields.text(step, "id")),
+                                                        + ViewValues.text(step.at("id"))),
                                         "file",
                                         step.at("file"),
                                         "line",

@@ -6,11 +6,11 @@ import dev.myriarch.myrctl.edit.preview.PreviewSample;
 import dev.myriarch.myrctl.pipeline.FleetTraffic;
 import dev.myriarch.myrctl.pipeline.PipelineException;
 import dev.myriarch.myrctl.remote.RemoteException;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.server.ServerTraffic;
 import dev.myriarch.myrctl.server.tap.FleetTap;
 import dev.myriarch.myrctl.server.tap.TapSample;
+import dev.myriarch.platform.gen.view.ViewValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +69,7 @@ final class TapRecorder implements AutoCloseable {
     }
 
     void start(String agent, Duration duration) {
-        String host = ResponseFields.text(plan(Optional.of(agent)), "host");
+        String host = ViewValues.text(plan(Optional.of(agent)).at("host"));
         EditTarget target = session.beginTap(new Progress(true, host, List.of(), Optional.empty()));
         isCancelled = false;
         threads.execute(() -> record(target, agent, host, duration));

@@ -130,7 +130,7 @@ public final class Toolbox {
         }
         RestClient asked = server.onBehalfOf(assistant);
         if (tool == Tool.ROLLOUTS) {
-            return RolloutPages.get(asked, query);
+            return RolloutPages.get(asked, query).raw();
         }
         return tool.operation().method().equals("GET")
                 ? asked.get(tool.operation(), path, query)

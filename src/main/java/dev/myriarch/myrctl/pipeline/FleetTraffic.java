@@ -1,8 +1,10 @@
 package dev.myriarch.myrctl.pipeline;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.otlp.OtlpSignal;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.FleetFlowView;
+import dev.myriarch.platform.gen.view.FlowBytesView;
+import dev.myriarch.platform.gen.view.FlowComponentSignalView;
+import dev.myriarch.platform.gen.view.FlowComponentView;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
@@ -15,49 +17,44 @@ public sealed interface FleetTraffic {
 
     record Unknown(String reason) implements FleetTraffic {}
 
-    /**
-     * @param flow the response of {@code GET /fleets/{name}/flow}
-     */
-    record Reported(Value flow) implements FleetTraffic {
+    record Reported(FleetFlowView flow) implements FleetTraffic {
         long agents() {
-            return ResponseFields.number(flow, "agentsReporting");
+            return flow.agentsReporting();
         }
 
         /** Per second; empty for a component without reports. */
         OptionalDouble items(String kind, String id, OtlpSignal signal) {
-            String figure = kind.equals("receiver") ? "accepted" : "sent";
+
             return signal(kind, id, signal).stream()
-                    .mapToDouble(each -> ResponseFields.decimal(each, figure))
+                    .mapToDouble(each -> kind.equals("receiver") ? each.accepted() : each.sent())
                     .findFirst();
         }
 
         /** What an exporter sends of one signal. */
         Optional<Bytes> bytes(String exporter, OtlpSignal signal) {
-            return signal("exporter", exporter, signal).flatMap(Bytes::of);
+            return signal("exporter", exporter, signal).flatMap(each -> Bytes.of(each.bytes()));
         }
 
         /** What an exporter sends of all signals. */
         Optional<Bytes> bytes(String exporter) {
-            return component("exporter", exporter).flatMap(Bytes::of);
+            return component("exporter", exporter).flatMap(each -> Bytes.of(each.bytes()));
         }
 
         boolean hasBytes() {
-            return ResponseFields.list(flow, "components").stream()
-                    .anyMatch(each -> Bytes.of(each).isPresent());
+            return flow.components().stream().anyMatch(each -> Bytes.of(each.bytes()).isPresent());
         }
 
-        private Optional<Value> component(String kind, String id) {
-            return ResponseFields.list(flow, "components").stream()
-                    .filter(each ->
-                            each.at("kind").equals(Value.of(kind))
-                                    && each.at("id").equals(Value.of(id)))
+        private Optional<FlowComponentView> component(String kind, String id) {
+            return flow.components().stream()
+                    .filter(each -> each.kind().equals(kind) && each.id().equals(id))
                     .findFirst();
         }
 
-        private Optional<Value> signal(String kind, String id, OtlpSignal signal) {
+        private Optional<FlowComponentSignalView> signal(
+                String kind, String id, OtlpSignal signal) {
             return component(kind, id).stream()
-                    .flatMap(each -> ResponseFields.list(each, "signals").stream())
-                    .filter(each -> each.at("signal").equals(Value.of(signal.text())))
+                    .flatMap(each -> each.signals().stream())
+                    .filter(each -> each.signal().equals(signal.text()))
                     .findFirst();
         }
     }
@@ -66,12 +63,10 @@ public sealed interface FleetTraffic {
      * @param unmeasuredAgents they have traffic there, which {@code perSecond} lacks
      */
     record Bytes(double perSecond, long unmeasuredAgents) {
-        private static Optional<Bytes> of(Value parent) {
-            return ResponseFields.at(parent, "bytes.perSecond")
-                    .map(_ ->
-                            new Bytes(
-                                    ResponseFields.decimal(parent, "bytes.perSecond"),
-                                    ResponseFields.number(parent, "bytes.unmeasuredAgents")));
+        private static Optional<Bytes> of(FlowBytesView bytes) {
+            return bytes.perSecondText().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Bytes(bytes.perSecond(), bytes.unmeasuredAgents()));
         }
     }
 }

@@ -1,12 +1,16 @@
 package dev.myriarch.myrctl.recovery;
 
+import static dev.myriarch.myrctl.cli.OutputText.plain;
+
 import dev.myriarch.lib.base.Plural;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.myrctl.cli.DiffText;
-import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.view.CommitLines;
+import dev.myriarch.platform.gen.view.ActionPlanCommitView;
+import dev.myriarch.platform.gen.view.ActionPlanView;
+import dev.myriarch.platform.gen.view.CommitActionPlanView;
+import dev.myriarch.platform.gen.view.CommitFleetPlanView;
+import dev.myriarch.platform.gen.view.RolloutChangeView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,52 +24,47 @@ public final class ActionPlanText {
     private ActionPlanText() {}
 
     /** The plan for one fleet. */
-    public static String of(Value plan) {
-        return diffs(plan) + commits(plan) + warnings(plan) + line(plan, "summary");
+    public static String of(ActionPlanView plan) {
+        return diffs(plan) + commits(plan) + warnings(plan.warnings()) + line(plan.summary());
     }
 
     /** The plan of an action on a commit, without its summary. An equal diff is printed once. */
-    static String ofCommit(Value plan) {
+    static String ofCommit(CommitActionPlanView plan) {
         StringBuilder out = new StringBuilder();
-        List<Value> fleets = ResponseFields.list(plan, "fleets");
-        Map<List<Value>, String> printed = new HashMap<>();
-        for (Value fleet : fleets) {
-            List<Value> diffs =
-                    ResponseFields.list(fleet.at("plan"), "changes").stream()
-                            .map(each -> each.at("diff"))
-                            .toList();
+        List<CommitFleetPlanView> fleets = plan.fleets();
+        Map<List<String>, String> printed = new HashMap<>();
+        for (CommitFleetPlanView fleet : fleets) {
+            List<RolloutChangeView> changes = fleet.plan().changes();
+            List<String> diffs = changes.stream().map(RolloutChangeView::diff).toList();
             if (!diffs.isEmpty()) {
                 String first =
-                        diffs.stream().allMatch(Value.Text.class::isInstance)
-                                ? printed.putIfAbsent(diffs, plain(fleet, "fleet"))
+                        changes.stream().allMatch(RolloutChangeView::diffIsPresent)
+                                ? printed.putIfAbsent(diffs, plain(fleet.fleet()))
                                 : null;
-                out.append(plain(fleet, "fleet"))
+                out.append(plain(fleet.fleet()))
                         .append(
                                 first == null
-                                        ? ":\n" + diffs(fleet.at("plan"))
+                                        ? ":\n" + diffs(fleet.plan())
                                         : ": the same diff as " + first + "\n");
             }
         }
-        fleets.forEach(each -> out.append(line(each, "summary")).append(details(each).indent(2)));
-        if (ResponseFields.number(plan, "otherFleets") > 0) {
+        fleets.forEach(each -> out.append(line(each.summary())).append(details(each).indent(2)));
+        if (plan.otherFleets() > 0) {
             out.append(
                     "not in this plan: %s of the commit\n"
-                            .formatted(
-                                    Plural.of(
-                                            ResponseFields.number(plan, "otherFleets"),
-                                            "other fleet")));
+                            .formatted(Plural.of(plan.otherFleets(), "other fleet")));
         }
         return out + gitRevert(plan);
     }
 
     /** What an operator reads before an undo: the masking that it loses, and how to lose less. */
-    static String beforeUndo(Value plan) {
-        String sha = plain(plan, "commit.sha");
+    static String beforeUndo(CommitActionPlanView plan) {
+        String sha = plain(plan.commit().sha());
         boolean takesOthers =
                 fleetPlans(plan).stream()
-                        .flatMap(each -> ResponseFields.list(each, "loses").stream())
-                        .anyMatch(each -> !plain(each, "sha").equals(sha));
-        List<String> git = CommitLines.revert(plan.at("gitRevert"));
+                        .flatMap(each -> each.loses().stream())
+                        .anyMatch(each -> !plain(each.sha()).equals(sha));
+        List<String> git = CommitLines.revert(plan.gitRevert());
         return lostMasking(fleetPlans(plan)).stream()
                         .map(each -> "! data may be exported unmasked: " + each + "\n")
                         .collect(Collectors.joining())
@@ -75,12 +74,12 @@ public final class ActionPlanText {
                         : "");
     }
 
-    static List<Value> fleetPlans(Value plan) {
-        return ResponseFields.list(plan, "fleets").stream().map(each -> each.at("plan")).toList();
+    static List<ActionPlanView> fleetPlans(CommitActionPlanView plan) {
+        return plan.fleets().stream().map(each -> each.plan()).toList();
     }
 
     /** Continues a question, so that its answer is the consent; empty if no masking is lost. */
-    public static String despiteLostMasking(List<Value> plans) {
+    public static String despiteLostMasking(List<ActionPlanView> plans) {
         List<String> lost = lostMasking(plans);
         return lost.isEmpty()
                 ? ""
@@ -88,21 +87,21 @@ public final class ActionPlanText {
                         .formatted(String.join("; ", lost));
     }
 
-    private static List<String> lostMasking(List<Value> plans) {
+    private static List<String> lostMasking(List<ActionPlanView> plans) {
         return plans.stream()
-                .flatMap(each -> ResponseFields.list(each, "masking").stream())
-                .filter(each -> !plain(each, "kind").equals("gained"))
-                .map(each -> plain(each, "message"))
+                .flatMap(each -> each.masking().stream())
+                .filter(each -> !plain(each.kind()).equals("gained"))
+                .map(each -> plain(each.message()))
                 .distinct()
                 .toList();
     }
 
-    private static String details(Value fleet) {
-        String rollout = plain(fleet, "rollbackRolloutId");
-        String commits = commits(fleet.at("plan"));
+    private static String details(CommitFleetPlanView fleet) {
+        String rollout = plain(fleet.rollbackRolloutId());
+        String commits = commits(fleet.plan());
         return (commits.lines().count() > COMMITS_IN_SUMMARY ? commits : "")
-                + lines("- ", fleet.at("failures"))
-                + warnings(fleet.at("plan"))
+                + lines("- ", fleet.failures())
+                + warnings(fleet.plan().warnings())
                 + (rollout.isEmpty()
                         ? ""
                         : "faster, without waves or a pin: myrctl rollout rollback "
@@ -110,32 +109,28 @@ public final class ActionPlanText {
                                 + "\n");
     }
 
-    static String gitRevert(Value plan) {
-        List<String> git = CommitLines.revert(plan.at("gitRevert"));
+    static String gitRevert(CommitActionPlanView plan) {
+        List<String> git = CommitLines.revert(plan.gitRevert());
         return git.isEmpty() ? "" : "undo it in Git: " + String.join("\n  ", git) + "\n";
     }
 
-    private static String diffs(Value plan) {
-        return ResponseFields.list(plan, "changes").stream()
-                .map(DiffText::of)
-                .collect(Collectors.joining());
+    private static String diffs(ActionPlanView plan) {
+        return plan.changes().stream().map(DiffText::of).collect(Collectors.joining());
     }
 
     /** One line for each commit that the fleet loses or gains. */
-    public static String commits(Value plan) {
+    public static String commits(ActionPlanView plan) {
         StringBuilder out = new StringBuilder();
         for (String side : List.of("loses", "gains")) {
-            for (Value commit : ResponseFields.list(plan, side)) {
-                String author = plain(commit, "author");
+            for (ActionPlanCommitView commit : side.equals("loses") ? plan.loses() : plan.gains()) {
+                String author = plain(commit.author());
                 out.append(
                                 "%s  %s  %s%s%s"
                                         .formatted(
                                                 side,
-                                                ShortRevision.compact(plain(commit, "sha")),
-                                                commit.at("undone").equals(Value.of(true))
-                                                        ? "UNDONE  "
-                                                        : "",
-                                                plain(commit, "subject"),
+                                                ShortRevision.compact(plain(commit.sha())),
+                                                commit.undone() ? "UNDONE  " : "",
+                                                plain(commit.subject()),
                                                 author.isEmpty() ? "" : " (" + author + ")")
                                         .stripTrailing())
                         .append('\n');
@@ -144,22 +139,18 @@ public final class ActionPlanText {
         return out.toString();
     }
 
-    public static String warnings(Value response) {
-        return lines("! ", response.at("warnings"));
+    public static String warnings(List<String> warnings) {
+        return lines("! ", warnings);
     }
 
-    private static String lines(String prefix, Value texts) {
-        return texts.textsOrEmpty().stream()
-                .map(each -> prefix + OutputText.plain(each) + "\n")
+    private static String lines(String prefix, List<String> texts) {
+        return texts.stream()
+                .map(each -> prefix + plain(each) + "\n")
                 .collect(Collectors.joining());
     }
 
     /** Empty if the field is absent, as from a server of an earlier release. */
-    public static String line(Value value, String path) {
-        return plain(value, path).isEmpty() ? "" : plain(value, path) + "\n";
-    }
-
-    private static String plain(Value value, String path) {
-        return OutputText.plain(ResponseFields.text(value, path));
+    public static String line(String text) {
+        return text.isEmpty() ? "" : plain(text) + "\n";
     }
 }

@@ -4,11 +4,14 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.PlanSteps;
 import dev.myriarch.myrctl.view.TerminalText;
 import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.Call;
+import dev.myriarch.platform.gen.view.CommitActionPlanView;
+import dev.myriarch.platform.gen.view.CommitActionResultView;
+import dev.myriarch.platform.gen.view.View;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +49,14 @@ public final class CommitActionOptions {
     /**
      * @param fields of the request, besides the fleets and the plan ID
      */
-    public record Action(Operation plan, Operation operation, Map<String, Value> fields) {
+    public record Action(
+            Call<CommitActionPlanView> plan,
+            Call<CommitActionResultView> call,
+            Map<String, Value> fields) {
+        Operation operation() {
+            return call.operation();
+        }
+
         boolean has(String flag) {
             return Value.of(true).equals(fields.get(flag));
         }
@@ -55,7 +65,7 @@ public final class CommitActionOptions {
     /**
      * @param text the response for a terminal
      */
-    public record Outcome(Value response, String text, boolean isComplete) {}
+    public record Outcome(View response, String text, boolean isComplete) {}
 
     /**
      * @throws CommandException for a usage error
@@ -87,20 +97,22 @@ public final class CommitActionOptions {
         if (action.has("expedite")) {
             query.add(new RestClient.Parameter("expedite", "true"));
         }
-        Value plan = server.get(action.plan(), Map.of("sha", sha), query);
+        CommitActionPlanView plan = server.get(action.plan(), Map.of("sha", sha), query);
         String summary =
-                TerminalText.subjectsFirst(cli, plan, ActionPlanText.line(plan, "summary").strip());
-        if (PlanRequests.id(plan).isEmpty()) {
+                TerminalText.subjectsFirst(
+                        cli, plan.raw(), ActionPlanText.line(plan.summary()).strip());
+        if (plan.planId().isEmpty()) {
             return new Outcome(plan, summary + "\n" + ActionPlanText.gitRevert(plan), false);
         }
-        boolean lacksConsent =
-                plan.at("needsConsent").equals(Value.of(true)) && !action.has("allowUnmasked");
+        boolean lacksConsent = plan.needsConsent() && !action.has("allowUnmasked");
         boolean isUndo = action.operation() == Operation.UNDO_COMMIT;
         String warnings =
                 isUndo
-                        ? TerminalText.subjectsFirst(cli, plan, ActionPlanText.beforeUndo(plan))
+                        ? TerminalText.subjectsFirst(
+                                cli, plan.raw(), ActionPlanText.beforeUndo(plan))
                         : "";
-        String text = PlanSteps.first(cli, ActionPlanText::ofCommit).apply(plan);
+        String text =
+                PlanSteps.first(cli, plan, CommitActionPlanView::new, ActionPlanText::ofCommit);
         text += isUndo && cli.hasPerson() ? TerminalText.PIN : TerminalText.notes(cli, text);
         if (isDryRun) {
             return new Outcome(
@@ -119,28 +131,25 @@ public final class CommitActionOptions {
         }
         confirmation.ask(
                 cli, summary + ActionPlanText.despiteLostMasking(ActionPlanText.fleetPlans(plan)));
-        body.putAll(PlanRequests.id(plan));
-        return outcome(
-                server.post(action.operation(), Map.of("sha", sha), new Value.Mapping(body)));
+        body.putAll(PlanRequests.id(plan.planId()));
+        return outcome(server.post(action.call(), Map.of("sha", sha), body));
     }
 
-    private static Outcome outcome(Value result) {
-        List<Value> fleets = ResponseFields.list(result, "fleets");
+    private static Outcome outcome(CommitActionResultView result) {
         return new Outcome(
                 result,
-                fleets.stream()
-                                .map(each -> ActionPlanText.line(each, "message"))
+                result.fleets().stream()
+                                .map(each -> ActionPlanText.line(each.message()))
                                 .collect(Collectors.joining())
-                        + ActionPlanText.gitRevert(result.at("plan"))
-                        + ActionPlanText.line(result, "message"),
-                isPossibleEverywhere(result.at("plan"))
-                        && fleets.stream()
-                                .allMatch(each -> each.at("done").equals(Value.of(true))));
+                        + ActionPlanText.gitRevert(result.plan())
+                        + ActionPlanText.line(result.message()),
+                isPossibleEverywhere(result.plan())
+                        && result.fleets().stream().allMatch(each -> each.done()));
     }
 
-    private static boolean isPossibleEverywhere(Value plan) {
-        return ResponseFields.list(plan, "fleets").stream()
-                .map(each -> ResponseFields.text(each, "method"))
+    private static boolean isPossibleEverywhere(CommitActionPlanView plan) {
+        return plan.fleets().stream()
+                .map(each -> each.method())
                 .noneMatch(Set.of("git", "refused")::contains);
     }
 }

@@ -5,8 +5,8 @@ import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RemoteException;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.view.PlanSteps;
+import dev.myriarch.platform.gen.view.ActionPlanView;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -25,17 +25,16 @@ public final class PlanRequests {
      * Prints a plan on standard error, so that the output is only the result. A server of an
      * earlier release has no plan, and a busy one must not keep an operator from a rollback.
      *
-     * @return an empty mapping without a plan
+     * @return an empty view without a plan
      */
-    public static Value show(CliContext cli, Supplier<Value> request) {
+    public static ActionPlanView show(CliContext cli, Supplier<ActionPlanView> request) {
         try {
-            Value plan = request.get();
+            ActionPlanView plan = request.get();
             // The action reports its own rejection.
-            cli.err()
-                    .print(
-                            ResponseFields.text(plan, "refusal").isEmpty()
-                                    ? PlanSteps.first(cli, ActionPlanText::of).apply(plan)
-                                    : "");
+            if (plan.refusal().isEmpty()) {
+                cli.err()
+                        .print(PlanSteps.first(cli, plan, ActionPlanView::new, ActionPlanText::of));
+            }
             return plan;
         } catch (RemoteException e) {
             if (e.kind() != RemoteException.Kind.UNREACHABLE
@@ -45,31 +44,27 @@ public final class PlanRequests {
                 throw e;
             }
             cli.err().println("! the server has no preview of this action");
-            return Value.emptyMapping();
+            return new ActionPlanView(Value.ofNull());
         } finally {
             cli.err().flush();
         }
     }
 
     /** False only if the plan shows that no undone commit comes back and no masking is lost. */
-    public static boolean mayRestoreOrUnmask(Value plan) {
-        return !plan.at("commitsKnown").equals(Value.of(true))
-                || !ResponseFields.list(plan, "lostMasks").isEmpty()
-                || ResponseFields.list(plan, "gains").stream()
-                        .anyMatch(each -> each.at("undone").equals(Value.of(true)));
+    public static boolean mayRestoreOrUnmask(ActionPlanView plan) {
+        return !plan.commitsKnown()
+                || !plan.lostMasks().isEmpty()
+                || plan.gains().stream().anyMatch(each -> each.undone());
     }
 
     /** The field that limits an action to the plan; none if the server gave no ID. */
-    public static Map<String, Value> id(Value plan) {
-        return ResponseFields.text(plan, "planId").isEmpty()
-                ? Map.of()
-                : Map.of("planId", plan.at("planId"));
+    public static Map<String, Value> id(String planId) {
+        return planId.isEmpty() ? Map.of() : Map.of("planId", Value.of(planId));
     }
 
-    public static void requireAccepted(Value plan) {
-        String refusal = OutputText.plain(ResponseFields.text(plan, "refusal"));
+    public static void requireAccepted(String refusal) {
         if (!refusal.isEmpty()) {
-            throw CommandException.negative(refusal);
+            throw CommandException.negative(OutputText.plain(refusal));
         }
     }
 }

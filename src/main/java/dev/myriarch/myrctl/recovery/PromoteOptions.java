@@ -8,7 +8,8 @@ import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.PlanSteps;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.FleetActionResultView;
+import dev.myriarch.platform.gen.view.PromotionPlanView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,34 +67,35 @@ public final class PromoteOptions {
         }
     }
 
-    public Value plan(RestClient server, String fleet) {
+    public PromotionPlanView plan(RestClient server, String fleet) {
         String name = only == null ? revision : only;
         return server.get(
-                Operation.GET_FLEET_PROMOTION_PLAN,
+                PromotionPlanView.GET_FLEET_PROMOTION_PLAN,
                 Map.of("name", fleet),
                 name.isEmpty() ? List.of() : List.of(new RestClient.Parameter(field(), name)));
     }
 
     /** The plan goes to standard error, so that the output is only the result. */
-    public Value promote(
+    public FleetActionResultView promote(
             CliContext cli, RestClient server, String fleet, Map<String, Value> reason) {
         for (int attempt = 1; ; attempt++) {
-            Optional<Value> plan = planIfOffered(server, fleet);
-            plan.ifPresent(PlanRequests::requireAccepted);
-            cli.err()
-                    .print(
-                            plan.map(PlanSteps.first(cli, PromotionPlanText::of))
-                                    .orElse("! the server has no preview of this promotion\n"));
+            Optional<PromotionPlanView> plan = planIfOffered(server, fleet);
+            plan.map(PromotionPlanView::refusal).ifPresent(PlanRequests::requireAccepted);
+            Optional<String> text =
+                    plan.map(each ->
+                            PlanSteps.first(
+                                    cli, each, PromotionPlanView::new, PromotionPlanText::of));
+            cli.err().print(text.orElse("! the server has no preview of this promotion\n"));
             cli.err().flush();
             if (cli.hasPerson() && !isConfirmed) {
                 ConfirmationPrompt.prompt(cli, "Promote to fleet " + OutputText.plain(fleet));
             }
             Map<String, Value> body = new LinkedHashMap<>(reason);
-            body.put(field(), plan.map(each -> each.at("revision")).orElse(Value.of(revision)));
-            plan.map(PlanRequests::id).ifPresent(body::putAll);
+            body.put(field(), Value.of(plan.map(PromotionPlanView::revision).orElse(revision)));
+            plan.ifPresent(each -> body.putAll(PlanRequests.id(each.planId())));
             try {
                 return server.post(
-                        Operation.PROMOTE_FLEET, Map.of("name", fleet), new Value.Mapping(body));
+                        FleetActionResultView.PROMOTE_FLEET, Map.of("name", fleet), body);
             } catch (RemoteException e) {
                 if (e.status() != CONFLICT || attempt == ATTEMPTS) {
                     throw e;
@@ -107,7 +109,7 @@ public final class PromoteOptions {
      * A server of an earlier release has no plans. For an unknown fleet, the action gives the
      * error.
      */
-    private Optional<Value> planIfOffered(RestClient server, String fleet) {
+    private Optional<PromotionPlanView> planIfOffered(RestClient server, String fleet) {
         try {
             return Optional.of(plan(server, fleet));
         } catch (RemoteException e) {

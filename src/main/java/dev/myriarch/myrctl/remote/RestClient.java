@@ -10,6 +10,9 @@ import dev.myriarch.lib.json.JsonException;
 import dev.myriarch.lib.json.JsonLimits;
 import dev.myriarch.myrctl.remote.RemoteException.Kind;
 import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.Call;
+import dev.myriarch.platform.gen.view.ProblemView;
+import dev.myriarch.platform.gen.view.View;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -105,9 +108,30 @@ public final class RestClient implements AutoCloseable {
     /** One parameter of a query; a name may come several times. */
     public record Parameter(String name, String value) {}
 
-    /** Reads something. */
+    public <T extends View> T get(Call<T> call) {
+        return get(call, Map.of());
+    }
+
+    public <T extends View> T get(Call<T> call, Map<String, String> path) {
+        return get(call, path, List.of());
+    }
+
+    public <T extends View> T get(Call<T> call, Map<String, String> path, List<Parameter> query) {
+        return call.view().apply(get(call.operation(), path, query));
+    }
+
+    /** For a caller that chooses among operations with different responses. */
     public Value get(Operation operation, Map<String, String> path, List<Parameter> query) {
         return call(operation, path, query, Optional.empty());
+    }
+
+    public <T extends View> T post(
+            Call<T> call, Map<String, String> path, Map<String, Value> body) {
+        return post(call, path, new Value.Mapping(body));
+    }
+
+    public <T extends View> T post(Call<T> call, Map<String, String> path, Value.Mapping body) {
+        return call.view().apply(post(call.operation(), path, body));
     }
 
     /** Asks for something; an answer without a body is an empty object. */
@@ -129,8 +153,9 @@ public final class RestClient implements AutoCloseable {
     }
 
     /** The same with a query, for an operation that returns what remains. */
-    public Value delete(Operation operation, Map<String, String> path, List<Parameter> query) {
-        return call(operation, path, query, Optional.empty());
+    public <T extends View> T delete(
+            Call<T> call, Map<String, String> path, List<Parameter> query) {
+        return call.view().apply(call(call.operation(), path, query, Optional.empty()));
     }
 
     private Value call(
@@ -170,7 +195,7 @@ public final class RestClient implements AutoCloseable {
             }
             return answer.orElseGet(Value::emptyMapping);
         }
-        throw refusal(status, answer);
+        throw refusal(status, new ProblemView(answer.orElseGet(Value::ofNull)));
     }
 
     private URI uri(Operation operation, Map<String, String> path, List<Parameter> query) {
@@ -257,12 +282,11 @@ public final class RestClient implements AutoCloseable {
         }
     }
 
-    private RemoteException refusal(int status, Optional<Value> problem) {
+    private RemoteException refusal(int status, ProblemView problem) {
         String said =
-                problem.map(value -> ResponseFields.text(value, "detail"))
+                Stream.of(problem.detail(), problem.title())
                         .filter(text -> !text.isEmpty())
-                        .or(() -> problem.map(value -> ResponseFields.text(value, "title")))
-                        .filter(text -> !text.isEmpty())
+                        .findFirst()
                         .orElse("the server returned " + status);
         Kind kind =
                 switch (status) {

@@ -1,9 +1,8 @@
 package dev.myriarch.myrctl.remote;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.LegacyTexts;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.RolloutPageView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,19 +15,19 @@ public final class RolloutPages {
 
     private RolloutPages() {}
 
-    public static Value get(RestClient server, List<Parameter> query) {
+    public static RolloutPageView get(RestClient server, List<Parameter> query) {
         if (query.stream().noneMatch(each -> KIND_FILTERS.contains(each.name()))) {
             List<Parameter> withHosts = new ArrayList<>(query);
             withHosts.add(new Parameter("includeHostPackages", "true"));
             try {
-                return server.get(Operation.LIST_ROLLOUTS, Map.of(), withHosts);
+                return server.get(RolloutPageView.LIST_ROLLOUTS, Map.of(), withHosts);
             } catch (RemoteException e) {
                 if (!isWithoutHostRollouts(e)) {
                     throw e;
                 }
             }
         }
-        return server.get(Operation.LIST_ROLLOUTS, Map.of(), query);
+        return server.get(RolloutPageView.LIST_ROLLOUTS, Map.of(), query);
     }
 
     /** Whether the server is of an earlier release, which rejects a request for host rollouts. */

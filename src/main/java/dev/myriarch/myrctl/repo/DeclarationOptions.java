@@ -1,5 +1,7 @@
 package dev.myriarch.myrctl.repo;
 
+import static dev.myriarch.myrctl.cli.OutputText.plain;
+
 import dev.myriarch.delivery.rollout.expectation.ChangeDraft;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
 import dev.myriarch.delivery.rollout.expectation.RenderedRevision;
@@ -8,16 +10,15 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
-import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.declare.ChangeFiles;
 import dev.myriarch.myrctl.declare.EffectNotes;
 import dev.myriarch.myrctl.declare.PendingChanges;
 import dev.myriarch.myrctl.declare.PlanDeclarations;
 import dev.myriarch.myrctl.declare.SampleEvidence;
 import dev.myriarch.myrctl.pipeline.SampleDirectories;
+import dev.myriarch.platform.gen.view.GitOpsPlanView;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,7 +77,8 @@ public final class DeclarationOptions {
     }
 
     /** Adds what the saved samples show to the server's plan. */
-    public Value withMeasured(CliContext cli, Value plan, String defaultBase, Path folder) {
+    public GitOpsPlanView withMeasured(
+            CliContext cli, GitOpsPlanView plan, String defaultBase, Path folder) {
         DiffSides.Snapshots both = sides(cli, defaultBase, folder);
         Predicate<Fleet> wanted = fleet -> fleet.selfTelemetry().isPresent();
         DeclarationPlanner derived = ofSampleAgents(both, wanted);
@@ -163,7 +165,7 @@ public final class DeclarationOptions {
                 covered.add(update);
             } else {
                 notes.add(
-                        OutputText.plain(
+                        plain(
                                 "%s was not updated, because it also applies to other fleets; run the command without --fleet and --drops-all to see what they lose"
                                         .formatted(update.path())));
             }
@@ -209,10 +211,7 @@ public final class DeclarationOptions {
             for (ChangeDraft update : updates) {
                 Path file = root.resolve(update.path());
                 RepositoryFiles.replace(cli.resolve(file), update.yaml());
-                cli.out()
-                        .println(
-                                "updated %s from the samples"
-                                        .formatted(OutputText.plain(cli.shown(file))));
+                cli.out().println("updated %s from the samples".formatted(plain(cli.shown(file))));
             }
         }
         return drafts.isEmpty() && updates.isEmpty() ? CommandException.NEGATIVE : 0;
@@ -236,7 +235,7 @@ public final class DeclarationOptions {
                     .forEach(each ->
                             cli.err()
                                     .println(
-                                            OutputText.plain(
+                                            plain(
                                                     "note: %s has a factor for it too; if that is for the same change, keep only one, because factors multiply"
                                                             .formatted(each.location()))));
         }

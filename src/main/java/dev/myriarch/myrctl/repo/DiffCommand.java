@@ -18,6 +18,8 @@ import dev.myriarch.myrctl.pipeline.FleetTraffic;
 import dev.myriarch.myrctl.pipeline.PipelineCaseFiles;
 import dev.myriarch.myrctl.pipeline.SampleDirectories;
 import dev.myriarch.myrctl.view.StageText;
+import dev.myriarch.platform.gen.view.GitOpsPlanStageView;
+import dev.myriarch.platform.gen.view.View;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -128,7 +130,7 @@ public final class DiffCommand implements Callable<Integer> {
             return 0;
         }
         // A part of the sample agents would give a wrong order.
-        List<Value> stages =
+        List<GitOpsPlanStageView> stages =
                 samples.isEmpty() && fleet == null ? counts.stages(before, after) : List.of();
         List<String> summary =
                 Stream.concat(counts.lines().stream(), StageText.planned(stages).stream()).toList();
@@ -263,7 +265,7 @@ public final class DiffCommand implements Callable<Integer> {
             Snapshot after,
             List<RenderingChange> changes,
             FleetCounts counts,
-            List<Value> stages,
+            List<GitOpsPlanStageView> stages,
             SampleMasking masking) {
         Map<String, Value> fields = new LinkedHashMap<>();
         fields.put("formatVersion", Value.of("1.0"));
@@ -274,7 +276,7 @@ public final class DiffCommand implements Callable<Integer> {
                 new Value.Sequence(changes.stream().<Value>map(RenderingChange::toValue).toList()));
         fields.put("fleets", counts.toValue());
         if (!stages.isEmpty()) {
-            fields.put("stages", new Value.Sequence(stages));
+            fields.put("stages", View.sequence(stages));
         }
         if (!masking.values().isEmpty()) {
             fields.put("maskingChanges", new Value.Sequence(masking.values()));

@@ -4,6 +4,7 @@ import dev.myriarch.fleet.gitops.model.PromotionOrder;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.view.StageText;
+import dev.myriarch.platform.gen.view.GitOpsPlanStageView;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -33,7 +34,7 @@ final class FleetCounts {
     }
 
     /** The order in which the changed fleets get the change, as in a server's plan. */
-    List<Value> stages(Snapshot before, Snapshot after) {
+    List<GitOpsPlanStageView> stages(Snapshot before, Snapshot after) {
         Set<String> changed = new HashSet<>(counts.keySet());
         changed.removeIf(name -> counts.getOrDefault(name, new Count(0, 0)).changed == 0);
         return StageText.ofSamples(

@@ -4,15 +4,17 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.FormatOption;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.MaskingText;
 import dev.myriarch.myrctl.view.PlanSteps;
 import dev.myriarch.myrctl.view.TerminalText;
 import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.ActionAcceptedView;
+import dev.myriarch.platform.gen.view.View;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -37,13 +39,15 @@ public final class ActionOptions {
             Map<String, Value> body) {
         return run(
                 cli,
-                client -> client.post(operation, path, new Value.Mapping(body)),
+                client ->
+                        new ActionAcceptedView(
+                                client.post(operation, path, new Value.Mapping(body))),
                 ActionOptions::message);
     }
 
     /** Prints the result of {@code requests}, with {@code text} unless JSON or YAML is wanted. */
-    public int run(
-            CliContext cli, Function<RestClient, Value> requests, Function<Value, String> text) {
+    public <T extends View> int run(
+            CliContext cli, Function<RestClient, T> requests, Function<T, String> text) {
         try (RestClient client = connect(cli)) {
             print(cli, requests.apply(client), text);
             return 0;
@@ -56,23 +60,29 @@ public final class ActionOptions {
         return server.connect(cli);
     }
 
-    void print(CliContext cli, Value result, Function<Value, String> text) {
+    <T extends View> void print(CliContext cli, T result, Function<T, String> text) {
+        print(cli, result.raw(), () -> text.apply(result));
+    }
+
+    /** Also for a result that is no response. */
+    public void print(CliContext cli, Value result, Supplier<String> text) {
         cli.out()
                 .println(
                         OutputText.structured(output, PlanSteps.without(result))
                                 .orElseGet(() ->
-                                        TerminalText.subjectsFirst(cli, result, text.apply(result))
+                                        TerminalText.subjectsFirst(cli, result, text.get())
                                                 .stripTrailing()));
         cli.out().flush();
     }
 
     /** For {@code --dry-run}. A script gets the lost masking on standard error. */
-    void printPlan(CliContext cli, Value plan, Function<Value, String> text) {
-        print(cli, plan, PlanSteps.first(cli, text));
+    <T extends View> void printPlan(
+            CliContext cli, T plan, Function<Value, T> view, Function<T, String> text) {
+        print(cli, plan, _ -> PlanSteps.first(cli, plan, view, text));
         warnOfLostMasking(cli, plan);
     }
 
-    void warnOfLostMasking(CliContext cli, Value plan) {
+    void warnOfLostMasking(CliContext cli, View plan) {
         if (!cli.hasPerson() || !isText()) {
             MaskingText.warningsIn(plan).forEach(cli.err()::println);
             cli.err().flush();
@@ -84,15 +94,15 @@ public final class ActionOptions {
     }
 
     /** For one of several results: YAML documents need a separator. */
-    public void printNext(CliContext cli, Value result, Function<Value, String> text) {
+    public void printNext(CliContext cli, Value result, Supplier<String> text) {
         if (output.equals("yaml")) {
             cli.out().println("---");
         }
         print(cli, result, text);
     }
 
-    public static String message(Value response) {
-        String message = OutputText.plain(ResponseFields.text(response, "message"));
+    public static String message(ActionAcceptedView response) {
+        String message = OutputText.plain(response.message());
         return message.isEmpty() ? "done" : message;
     }
 }

@@ -1,15 +1,18 @@
 package dev.myriarch.myrctl.server;
 
+import static dev.myriarch.myrctl.cli.OutputText.plain;
+
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
-import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RemoteException;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.ActionAcceptedView;
+import dev.myriarch.platform.gen.view.AgentCredentialView;
+import dev.myriarch.platform.gen.view.AgentDetailView;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -78,13 +81,11 @@ public final class AgentCommand {
         return agents.run(cli, "delete", Operation.DELETE_AGENT, AgentCommand::deleteOne);
     }
 
-    private static Value deleteOne(RestClient server, String id) {
+    private static ActionAcceptedView deleteOne(RestClient server, String id) {
         Map<String, String> path = Map.of("id", id);
         String remains = "";
         try {
-            remains =
-                    ResponseFields.text(
-                            server.get(Operation.GET_AGENT, path, List.of()), "afterDeletion");
+            remains = server.get(AgentDetailView.GET_AGENT, path).afterDeletion();
         } catch (RemoteException e) {
             // For an unknown or hidden agent, the deletion decides the error and the exit code.
             if (e.kind() != RemoteException.Kind.REFUSED) {
@@ -92,7 +93,9 @@ public final class AgentCommand {
             }
         }
         server.delete(Operation.DELETE_AGENT, path);
-        return Value.ofTexts(remains.isEmpty() ? Map.of() : Map.of("message", "done; " + remains));
+        return new ActionAcceptedView(
+                Value.ofTexts(
+                        remains.isEmpty() ? Map.of() : Map.of("message", "done; " + remains)));
     }
 
     @Command(name = "reenroll", description = "Lets an agent connect with another credential.")
@@ -149,32 +152,25 @@ public final class AgentCommand {
                 server -> {
                     Map<String, String> path = Map.of("id", AgentIdResolver.id(server, agent));
                     return inherit || fleet != null
-                            ? server.post(
-                                    Operation.LIMIT_AGENT_CREDENTIAL,
-                                    path,
-                                    new Value.Mapping(change))
-                            : server.get(Operation.GET_AGENT_CREDENTIAL, path, List.of());
+                            ? server.post(AgentCredentialView.LIMIT_AGENT_CREDENTIAL, path, change)
+                            : server.get(AgentCredentialView.GET_AGENT_CREDENTIAL, path);
                 },
                 AgentCommand::describe);
     }
 
-    private static String describe(Value credential) {
-        String type = OutputText.plain(ResponseFields.text(credential, "type").replace('_', ' '));
-        String token = OutputText.plain(ResponseFields.text(credential, "tokenName"));
+    private static String describe(AgentCredentialView credential) {
+        String type = plain(credential.type().replace('_', ' '));
+        String token = plain(credential.tokenName());
         if (token.isEmpty()) {
             return "credential: " + type;
         }
-        String fleet = OutputText.plain(ResponseFields.text(credential, "fleet"));
+        String fleet = plain(credential.fleet());
         return "credential: %s%s\nenrollment token: %s\nfleet limit: %s (%s)"
                 .formatted(
                         type,
-                        ResponseFields.text(credential, "revoked").equals("true")
-                                ? ", revoked"
-                                : "",
+                        credential.revoked() ? ", revoked" : "",
                         token,
                         fleet.isEmpty() ? "none" : fleet,
-                        ResponseFields.text(credential, "fleetInherited").equals("true")
-                                ? "from the token"
-                                : "set for this host");
+                        credential.fleetInherited() ? "from the token" : "set for this host");
     }
 }

@@ -1,17 +1,21 @@
 package dev.myriarch.myrctl.server;
 
+import static dev.myriarch.myrctl.cli.OutputText.plain;
+
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.cli.Interruption;
-import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RemoteException;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import dev.myriarch.myrctl.view.LogLine;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.AgentDetailView;
+import dev.myriarch.platform.gen.view.SampledRecordListView;
+import dev.myriarch.platform.gen.view.SampledRecordView;
+import dev.myriarch.platform.gen.view.TemporaryChangePlanView;
+import dev.myriarch.platform.gen.view.TemporaryChangeView;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -64,10 +68,7 @@ final class AgentDebugCommand {
     }
 
     private int stop(CliContext cli, RestClient server, Map<String, String> path) {
-        String change =
-                ResponseFields.text(
-                        server.get(Operation.GET_AGENT, path, List.of()),
-                        "agent.temporaryChangeId");
+        String change = server.get(AgentDetailView.GET_AGENT, path).agent().temporaryChangeId();
         if (change.isEmpty()) {
             throw CommandException.negative("the agent has no debug log or tap");
         }
@@ -85,27 +86,26 @@ final class AgentDebugCommand {
                                 "force", Value.of(force),
                                 "reason", Value.of(reason)));
         RolloutWatch watch = new RolloutWatch(RolloutCommand.duration(duration).plus(GRACE));
-        Value plan = server.post(Operation.PLAN_TEMPORARY_CHANGE, path, request);
-        if (!plan.at("allowed").equals(Value.of(true))) {
-            boolean isForceable = plan.at("obstacle").at("forceable").equals(Value.of(true));
+        TemporaryChangePlanView plan =
+                server.post(TemporaryChangePlanView.PLAN_TEMPORARY_CHANGE, path, request);
+        if (!plan.allowed()) {
+            boolean isForceable = plan.obstacle().forceable();
             throw CommandException.negative(
-                    OutputText.plain(ResponseFields.text(plan, "obstacle.reason"))
+                    plain(plan.obstacle().reason())
                             + (isForceable ? "; add --force to restart it anyway" : ""));
         }
-        plan.at("warnings").textsOrEmpty().forEach(each -> remark(cli, "warning: " + each));
-        prompt.ask(
-                cli,
-                OutputText.plain(
-                        "Restart the collector of %s with the level debug".formatted(agent)));
+        plan.warnings().forEach(each -> remark(cli, "warning: " + each));
+        prompt.ask(cli, plain("Restart the collector of %s with the level debug".formatted(agent)));
         try (Interruption interruption = Interruption.watch(cli)) {
-            Value started = server.post(Operation.START_TEMPORARY_CHANGE, path, request);
-            path.put("change", ResponseFields.text(started, "id"));
+            TemporaryChangeView started =
+                    server.post(TemporaryChangeView.START_TEMPORARY_CHANGE, path, request);
+            path.put("change", started.id());
             remark(
                     cli,
                     "waiting for the collector to restart; the log ends at "
-                            + ResponseFields.text(started, "endsAt").replaceFirst("\\.\\d+", ""));
+                            + started.endsAt().replaceFirst("\\.\\d+", ""));
             try {
-                Value last =
+                TemporaryChangeView last =
                         watch.until(
                                 "the server did not report the end of the debug log",
                                 () ->
@@ -120,29 +120,28 @@ final class AgentDebugCommand {
     }
 
     /** Prints the new lines. Returns the change once it has no more. */
-    private Optional<Value> poll(CliContext cli, RestClient server, Map<String, String> path) {
-        Value page;
+    private Optional<TemporaryChangeView> poll(
+            CliContext cli, RestClient server, Map<String, String> path) {
+        SampledRecordListView page;
         do {
             page =
                     server.get(
-                            Operation.LIST_TEMPORARY_CHANGE_RECORDS,
+                            SampledRecordListView.LIST_TEMPORARY_CHANGE_RECORDS,
                             path,
                             List.of(new Parameter("after", after)));
-            for (Value item : ResponseFields.list(page, "items")) {
-                options.printNext(cli, item, LogLine::ofRecord);
-                after = ResponseFields.text(item, "sequence");
+            for (SampledRecordView item : page.items()) {
+                options.printNext(cli, item.raw(), () -> LogLine.ofRecord(item));
+                after = item.sequenceText();
             }
-        } while (page.at("more").equals(Value.of(true)));
-        return Optional.of(page.at("change"))
-                .filter(change -> !ResponseFields.text(change, "outcome").isEmpty());
+        } while (page.more());
+        return Optional.of(page.change()).filter(change -> !change.outcome().isEmpty());
     }
 
-    private static int finish(CliContext cli, Value change) {
-        String outcome = ResponseFields.text(change, "outcome");
-        if (!outcome.isEmpty()) {
-            remark(cli, "the debug log finished: " + ResponseFields.text(change, "message"));
+    private static int finish(CliContext cli, TemporaryChangeView change) {
+        if (!change.outcome().isEmpty()) {
+            remark(cli, "the debug log finished: " + change.message());
         }
-        return Set.of("failed", "superseded", "not_allowed").contains(outcome) ? 1 : 0;
+        return Set.of("failed", "superseded", "not_allowed").contains(change.outcome()) ? 1 : 0;
     }
 
     /** A failure here must not hide the one that ended the log. */
@@ -154,23 +153,24 @@ final class AgentDebugCommand {
         }
     }
 
-    private static Value end(RestClient server, Map<String, String> path, boolean isForced) {
+    private static TemporaryChangeView end(
+            RestClient server, Map<String, String> path, boolean isForced) {
         return server.delete(
-                Operation.END_TEMPORARY_CHANGE,
+                TemporaryChangeView.END_TEMPORARY_CHANGE,
                 path,
                 List.of(new Parameter("force", String.valueOf(isForced))));
     }
 
-    private static String removal(Value change) {
-        String delay = ResponseFields.text(change, "removalWaitsFor");
-        return OutputText.plain(
+    private static String removal(TemporaryChangeView change) {
+        String delay = change.removalWaitsFor();
+        return plain(
                 delay.isEmpty()
                         ? "ended; the collector returns to its desired configuration"
                         : "ended; the restart that removes it from the host is waiting: " + delay);
     }
 
     private static void remark(CliContext cli, String text) {
-        cli.err().println(OutputText.plain(text));
+        cli.err().println(plain(text));
         cli.err().flush();
     }
 }

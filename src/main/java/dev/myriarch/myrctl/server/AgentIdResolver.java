@@ -1,12 +1,11 @@
 package dev.myriarch.myrctl.server;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import dev.myriarch.myrctl.view.ShortId;
+import dev.myriarch.platform.gen.view.AgentSummaryView;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,21 +23,19 @@ public final class AgentIdResolver {
         if (ShortId.isFull(given)) {
             return given;
         }
-        List<Value> agents = list(server, "attr", "host.name=" + given);
+        List<AgentSummaryView> agents = list(server, "attr", "host.name=" + given);
         // Other characters have a meaning in a search.
         if (agents.isEmpty() && given.matches("[\\p{L}\\p{N}_.-]+")) {
             agents =
                     list(server, "q", "host=" + given).stream()
-                            .filter(each ->
-                                    ResponseFields.text(each, "hostname").equalsIgnoreCase(given))
+                            .filter(each -> each.hostname().equalsIgnoreCase(given))
                             .toList();
         }
         agents = withoutReplaced(withoutUpdaters(agents));
         if (agents.isEmpty() && ShortId.isAbbreviation(given)) {
             agents =
                     list(server, "q", "id=*%s OR id=%s*".formatted(given, given)).stream()
-                            .filter(each ->
-                                    ShortId.abbreviates(given, ResponseFields.text(each, "id")))
+                            .filter(each -> ShortId.abbreviates(given, each.id()))
                             .toList();
         }
         if (agents.isEmpty()) {
@@ -57,70 +54,60 @@ public final class AgentIdResolver {
                                             .map(AgentIdResolver::candidate)
                                             .collect(Collectors.joining(", "))));
         }
-        return ResponseFields.text(agents.getFirst(), "id");
+        return agents.getFirst().id();
     }
 
     /** An updater reports the host name of its collector, and the name means the collector. */
-    static List<Value> withoutUpdaters(List<Value> agents) {
-        List<Value> others =
-                agents.stream()
-                        .filter(each -> !ResponseFields.text(each, "kind").equals("updater"))
-                        .toList();
+    static List<AgentSummaryView> withoutUpdaters(List<AgentSummaryView> agents) {
+        List<AgentSummaryView> others =
+                agents.stream().filter(each -> !each.kind().equals("updater")).toList();
         // A full page may omit a second collector.
         return others.isEmpty() || agents.size() >= MAX_CANDIDATES ? agents : others;
     }
 
     /** A migrated host keeps the offline entry of its read-only collector until that is deleted. */
-    static List<Value> withoutReplaced(List<Value> agents) {
+    static List<AgentSummaryView> withoutReplaced(List<AgentSummaryView> agents) {
         if (agents.size() >= MAX_CANDIDATES
                 || agents.stream().noneMatch(AgentIdResolver::isOnline)) {
             return agents;
         }
         return agents.stream()
-                .filter(each ->
-                        isOnline(each)
-                                || !ResponseFields.text(each, "kind").equals("read_only_collector"))
+                .filter(each -> isOnline(each) || !each.kind().equals("read_only_collector"))
                 .toList();
     }
 
-    private static boolean isOnline(Value agent) {
-        return ResponseFields.text(agent, "status").equals("online");
+    private static boolean isOnline(AgentSummaryView agent) {
+        return agent.status().equals("online");
     }
 
-    private static List<Value> list(RestClient server, String parameter, String value) {
+    private static List<AgentSummaryView> list(RestClient server, String parameter, String value) {
         ResourceClient client = new ResourceClient(server, ResourceTable.AGENTS);
         List<Parameter> filter = List.of(new Parameter(parameter, value));
-        List<Value> agents = client.list(filter, MAX_CANDIDATES).items();
+        List<AgentSummaryView> agents =
+                client.list(filter, MAX_CANDIDATES).as(AgentSummaryView::new);
         if (agents.size() == MAX_CANDIDATES
-                && agents.stream().anyMatch(AgentIdResolver::isRevoked)) {
-            agents = client.list(filter, Integer.MAX_VALUE).items();
+                && agents.stream().anyMatch(AgentSummaryView::revoked)) {
+            agents = client.list(filter, Integer.MAX_VALUE).as(AgentSummaryView::new);
         }
         // Only an agent of the same kind takes the name from a revoked one.
         Set<String> current =
                 agents.stream()
-                        .filter(each -> !isRevoked(each))
-                        .map(each -> ResponseFields.text(each, "kind"))
+                        .filter(each -> !each.revoked())
+                        .map(each -> each.kind())
                         .collect(Collectors.toSet());
         return agents.stream()
-                .filter(each ->
-                        !isRevoked(each) || !current.contains(ResponseFields.text(each, "kind")))
+                .filter(each -> !each.revoked() || !current.contains(each.kind()))
                 .limit(MAX_CANDIDATES)
                 .toList();
     }
 
-    private static boolean isRevoked(Value agent) {
-        return ResponseFields.text(agent, "revoked").equals("true");
-    }
-
-    static String candidate(Value agent) {
+    static String candidate(AgentSummaryView agent) {
         return OutputText.plain(
                 "%s (%s, %s, %s)"
                         .formatted(
-                                ResponseFields.text(agent, "id"),
-                                ResponseFields.text(agent, "hostname"),
-                                ResponseFields.text(agent, "kind"),
-                                isRevoked(agent)
-                                        ? "revoked"
-                                        : ResponseFields.text(agent, "status")));
+                                agent.id(),
+                                agent.hostname(),
+                                agent.kind(),
+                                agent.revoked() ? "revoked" : agent.status()));
     }
 }

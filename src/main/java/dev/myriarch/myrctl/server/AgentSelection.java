@@ -1,19 +1,23 @@
 package dev.myriarch.myrctl.server;
 
+import static dev.myriarch.myrctl.cli.OutputText.plain;
+
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
-import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RemoteException;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import dev.myriarch.myrctl.view.Column;
 import dev.myriarch.myrctl.view.ShortId;
 import dev.myriarch.myrctl.view.TextTable;
 import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.ActionAcceptedView;
+import dev.myriarch.platform.gen.view.AgentDetailView;
+import dev.myriarch.platform.gen.view.AgentSummaryView;
+import dev.myriarch.platform.gen.view.WindowCalendarView;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +40,13 @@ public final class AgentSelection {
     /** With an unset shell variable, a search would select other agents than were meant. */
     private static final Pattern INCOMPLETE =
             Pattern.compile("^[\\s()]*$|\\w(==?|:)(\"\")?(\\s|\\)|$)|[=<>~]\\s*(\\)|$)");
+
+    private static final List<Column<Result>> RESULT_COLUMNS =
+            List.of(
+                    Column.of("HOST", row -> row.agent().hostname()),
+                    Column.of("ID", row -> ShortId.of(row.agent().id())),
+                    Column.of("RESULT", row -> row.isDone() ? "ok" : "rejected"),
+                    Column.of("MESSAGE", Result::message));
 
     @Parameters(arity = "0..1", paramLabel = "AGENT", description = AgentIdResolver.HELP)
     private @Nullable String agent;
@@ -70,7 +81,12 @@ public final class AgentSelection {
                 verb,
                 operation,
                 (server, id) ->
-                        server.post(operation, Map.of("id", id), query, new Value.Mapping(body)));
+                        new ActionAcceptedView(
+                                server.post(
+                                        operation,
+                                        Map.of("id", id),
+                                        query,
+                                        new Value.Mapping(body))));
     }
 
     /**
@@ -80,7 +96,7 @@ public final class AgentSelection {
             CliContext cli,
             String verb,
             Operation operation,
-            BiFunction<RestClient, String, Value> action) {
+            BiFunction<RestClient, String, ActionAcceptedView> action) {
         boolean isDecommission = operation == Operation.DECOMMISSION_HOST;
         String name = agent;
         if (name != null && search == null) {
@@ -89,12 +105,12 @@ public final class AgentSelection {
                     server -> {
                         String id = AgentIdResolver.id(server, name);
                         if (isDecommission) {
-                            Value found =
-                                    server.get(Operation.GET_AGENT, Map.of("id", id), List.of());
+                            AgentDetailView found =
+                                    server.get(AgentDetailView.GET_AGENT, Map.of("id", id));
                             confirmation.ask(
                                     cli,
                                     "permanently decommission the host of "
-                                            + AgentIdResolver.candidate(found.at("summary")));
+                                            + AgentIdResolver.candidate(found.summary()));
                         }
                         return action.apply(server, id);
                     },
@@ -111,8 +127,9 @@ public final class AgentSelection {
                             .formatted(search));
         }
         try (RestClient server = options.connect(cli)) {
-            List<Value> matching = select(cli, server, search);
-            List<Value> agents = isDecommission ? onePerHost(server, matching) : matching;
+            List<AgentSummaryView> matching = select(cli, server, search);
+            List<AgentSummaryView> agents =
+                    isDecommission ? onePerHost(server, matching) : matching;
             if (operation == Operation.RESTART_AGENT) {
                 warnOfFreezes(cli, server, agents);
             }
@@ -127,14 +144,14 @@ public final class AgentSelection {
         }
     }
 
-    private static List<Value> select(CliContext cli, RestClient server, String search) {
+    private static List<AgentSummaryView> select(CliContext cli, RestClient server, String search) {
         // In a lenient search, a negated term with a misspelt key would select every agent.
         ResourceClient.Found found =
                 new ResourceClient(server, ResourceTable.AGENTS)
                         .list(
                                 List.of(new Parameter("q", search), ResourceClient.STRICT),
                                 MAX_AGENTS);
-        found.warnings().forEach(each -> cli.err().println("warning: " + OutputText.plain(each)));
+        found.warnings().forEach(each -> cli.err().println("warning: " + plain(each)));
         cli.err().flush();
         if (found.items().isEmpty()) {
             throw CommandException.negative("no agent matches the search; nothing was done");
@@ -144,106 +161,86 @@ public final class AgentSelection {
                     "%d agents match, and the limit is %d; narrow the search"
                             .formatted(found.total(), MAX_AGENTS));
         }
-        return found.items();
+        return found.as(AgentSummaryView::new);
     }
 
     /** Leaves out updaters whose collector is selected too, because they are deleted with it. */
-    private static List<Value> onePerHost(RestClient server, List<Value> agents) {
-        Set<String> ids =
-                agents.stream()
-                        .map(each -> ResponseFields.text(each, "id"))
-                        .collect(Collectors.toSet());
+    private static List<AgentSummaryView> onePerHost(
+            RestClient server, List<AgentSummaryView> agents) {
+        Set<String> ids = agents.stream().map(each -> each.id()).collect(Collectors.toSet());
         return agents.stream()
                 .filter(each ->
-                        !ResponseFields.text(each, "kind").equals("updater")
-                                || !ids.contains(linkedId(server, each)))
+                        !each.kind().equals("updater") || !ids.contains(linkedId(server, each)))
                 .toList();
     }
 
-    private static String linkedId(RestClient server, Value agent) {
-        Map<String, String> path = Map.of("id", ResponseFields.text(agent, "id"));
-        return ResponseFields.text(
-                server.get(Operation.GET_AGENT, path, List.of()), "linkedAgent.id");
+    private static String linkedId(RestClient server, AgentSummaryView agent) {
+        Map<String, String> path = Map.of("id", agent.id());
+        return server.get(AgentDetailView.GET_AGENT, path).linkedAgent().id();
     }
 
-    private static void warnOfFreezes(CliContext cli, RestClient server, List<Value> agents) {
+    private static void warnOfFreezes(
+            CliContext cli, RestClient server, List<AgentSummaryView> agents) {
         Set<String> fleets =
-                agents.stream()
-                        .map(each -> ResponseFields.text(each, "fleetName"))
-                        .collect(Collectors.toSet());
+                agents.stream().map(each -> each.fleetName()).collect(Collectors.toSet());
         List<String> warnings;
         try {
-            warnings =
-                    FreezeWarnings.of(
-                            server.get(Operation.GET_WINDOWS, Map.of(), List.of()), fleets);
+            warnings = FreezeWarnings.of(server.get(WindowCalendarView.GET_WINDOWS), fleets);
         } catch (RemoteException e) {
             // A restart needs neither this route nor the permission for it.
             warnings = List.of("could not check for freezes: " + e.getMessage());
         }
-        warnings.forEach(text -> cli.err().println("warning: " + OutputText.plain(text)));
+        warnings.forEach(text -> cli.err().println("warning: " + plain(text)));
         cli.err().flush();
     }
 
-    private static String hosts(List<Value> agents) {
+    private static String hosts(List<AgentSummaryView> agents) {
         String first =
                 agents.stream()
                         .limit(HOSTS_IN_PROMPT)
-                        .map(each -> ResponseFields.text(each, "hostname"))
+                        .map(each -> each.hostname())
                         .collect(Collectors.joining(", "));
         int others = agents.size() - HOSTS_IN_PROMPT;
-        return OutputText.plain(others > 0 ? "%s and %d more".formatted(first, others) : first);
+        return plain(others > 0 ? "%s and %d more".formatted(first, others) : first);
     }
 
     /** Continues after a rejection. Any other failure ends the run, after the results so far. */
-    private int runOnEach(CliContext cli, List<Value> agents, Function<String, Value> action) {
-        List<Value> results = new ArrayList<>();
+    private int runOnEach(
+            CliContext cli,
+            List<AgentSummaryView> agents,
+            Function<String, ActionAcceptedView> action) {
+        List<Result> results = new ArrayList<>();
         int exitCode = 0;
         try {
-            for (Value each : agents) {
+            for (AgentSummaryView each : agents) {
                 try {
                     results.add(
-                            result(
-                                    each,
-                                    true,
-                                    ActionOptions.message(
-                                            action.apply(ResponseFields.text(each, "id")))));
+                            new Result(each, true, ActionOptions.message(action.apply(each.id()))));
                 } catch (RemoteException e) {
                     if (e.kind() != RemoteException.Kind.REFUSED
                             && e.kind() != RemoteException.Kind.NOT_PERMITTED) {
                         throw e;
                     }
-                    results.add(result(each, false, String.valueOf(e.getMessage())));
+                    results.add(new Result(each, false, String.valueOf(e.getMessage())));
                     exitCode = Math.max(exitCode, CommandException.exitCode(e.kind()));
                 }
             }
         } finally {
-            options.print(
-                    cli,
-                    new Value.Mapping(Map.of("items", new Value.Sequence(results))),
-                    _ ->
-                            TextTable.of(
-                                    List.of(
-                                            Column.of("HOST", "hostname"),
-                                                    Column.of("ID", "id", ShortId::of),
-                                            Column.of(
-                                                            "RESULT",
-                                                            "done",
-                                                            done ->
-                                                                    done.equals("true")
-                                                                            ? "ok"
-                                                                            : "rejected"),
-                                                    Column.of("MESSAGE", "message")),
-                                    results));
+            List<Value> items = results.stream().map(Result::toValue).toList();
+            Value page = new Value.Mapping(Map.of("items", new Value.Sequence(items)));
+            options.print(cli, page, () -> TextTable.of(RESULT_COLUMNS, results));
         }
         return exitCode;
     }
 
-    private static Value result(Value agent, boolean isDone, String message) {
-        Map<String, Value> fields = new LinkedHashMap<>();
-        fields.put("id", agent.at("id"));
-        fields.put("hostname", Value.of(ResponseFields.text(agent, "hostname")));
-        fields.put("done", Value.of(isDone));
-        fields.put("message", Value.of(message));
-        return new Value.Mapping(fields);
+    private record Result(AgentSummaryView agent, boolean isDone, String message) {
+        Value toValue() {
+            Map<String, Value> fields = new LinkedHashMap<>();
+            fields.put("id", Value.of(agent.id()));
+            fields.put("hostname", Value.of(agent.hostname()));
+            fields.put("done", Value.of(isDone));
+            fields.put("message", Value.of(message));
+            return new Value.Mapping(fields);
+        }
     }
 }

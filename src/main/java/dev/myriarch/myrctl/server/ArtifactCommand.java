@@ -4,8 +4,8 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.ArtifactListView;
+import dev.myriarch.platform.gen.view.ArtifactView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,28 +55,25 @@ public final class ArtifactCommand {
         }
         return options.run(
                 cli,
-                client ->
-                        client.post(
-                                Operation.PREFETCH_ARTIFACTS, Map.of(), new Value.Mapping(body)),
+                client -> client.post(ArtifactListView.PREFETCH_ARTIFACTS, Map.of(), body),
                 ArtifactCommand::states);
     }
 
     /** A line for each file. The server responds before its downloads end. */
-    static String states(Value response) {
-        return ResponseFields.list(response, "items").stream()
+    static String states(ArtifactListView response) {
+        return response.items().stream()
                 .map(ArtifactCommand::state)
                 .map(OutputText::plain)
                 .collect(Collectors.joining("\n"));
     }
 
-    private static String state(Value artifact) {
-        String status = ResponseFields.text(artifact, "status");
+    private static String state(ArtifactView artifact) {
         String detail =
-                switch (status) {
+                switch (artifact.status()) {
                     case "ready" -> "";
-                    case "failed" -> ": " + ResponseFields.text(artifact, "error");
+                    case "failed" -> ": " + artifact.error();
                     default -> "; the Artifacts page shows the result";
                 };
-        return ResponseFields.text(artifact, "filename") + ": " + status + detail;
+        return artifact.filename() + ": " + artifact.status() + detail;
     }
 }

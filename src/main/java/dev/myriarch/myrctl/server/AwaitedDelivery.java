@@ -1,9 +1,9 @@
 package dev.myriarch.myrctl.server;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ShortRevision;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.view.Durations;
+import dev.myriarch.platform.gen.view.RevisionLookupView;
+import dev.myriarch.platform.gen.view.RolloutSummaryView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -15,15 +15,14 @@ import java.util.stream.Stream;
  * What the server says about a commit in a fleet, and what that means for {@code myrctl wait}.
  * Pure.
  *
- * @param lookup the API's {@code RevisionLookup}
  * @param awaited the statuses of {@code --for}
  */
-record AwaitedDelivery(String fleet, String revision, Value lookup, List<String> awaited) {
+record AwaitedDelivery(
+        String fleet, String revision, RevisionLookupView lookup, List<String> awaited) {
 
     /** The rollout that the wait reports. It is a completed one only when all have completed. */
-    Optional<Value> rollout() {
-        return ResponseFields.list(lookup, "rollouts").stream()
-                .min(Comparator.comparingInt(each -> rank(status(each))));
+    Optional<RolloutSummaryView> rollout() {
+        return lookup.rollouts().stream().min(Comparator.comparingInt(each -> rank(each.status())));
     }
 
     private int rank(String status) {
@@ -39,9 +38,9 @@ record AwaitedDelivery(String fleet, String revision, Value lookup, List<String>
     /** A rollout also completes without any host, or with a later commit that undid this one. */
     boolean isReached() {
         return (is("ran") && awaited.contains("completed"))
-                || (isHeld() && awaited.contains("held"))
+                || (lookup.held() && awaited.contains("held"))
                 || rollout()
-                        .map(AwaitedDelivery::status)
+                        .map(RolloutSummaryView::status)
                         .filter(status -> !status.equals("completed") && awaited.contains(status))
                         .isPresent();
     }
@@ -50,7 +49,7 @@ record AwaitedDelivery(String fleet, String revision, Value lookup, List<String>
         boolean awaitsRollback =
                 awaited.contains("rolled_back")
                         && rollout()
-                                .filter(each -> status(each).equals("rolling_back"))
+                                .filter(each -> each.status().equals("rolling_back"))
                                 .isPresent();
         return isReached() || !(is("coming") || awaitsRollback);
     }
@@ -59,27 +58,27 @@ record AwaitedDelivery(String fleet, String revision, Value lookup, List<String>
     boolean isToldByRollout() {
         return rollout().isPresent()
                 && Set.of("running", "later_commit", "rollout", "rollout_paused", "approval")
-                        .contains(field("reason.code"));
+                        .contains(lookup.reason().code());
     }
 
     /** Every commit passes through these reasons, so only a timeout prints them. */
     boolean isAboutToBePlanned() {
-        return Set.of("not_synced", "unavailable", "pending").contains(field("reason.code"));
+        return Set.of("not_synced", "unavailable", "pending").contains(lookup.reason().code());
     }
 
     boolean isNotApplied() {
-        return Set.of("rejected", "held_back").contains(field("reason.code"));
+        return Set.of("rejected", "held_back").contains(lookup.reason().code());
     }
 
     String reason() {
-        String text = field("reason.text");
+        String text = lookup.reason().text();
         String name = ShortRevision.of(revision);
         if (is("ran")) {
             return "%s has run a revision that contains %s: %s".formatted(fleet, name, text);
         }
-        if (field("reason.code").equals("promotion")) {
+        if (lookup.reason().code().equals("promotion")) {
             return "%s: revision %s is %s: %s"
-                    .formatted(fleet, name, isHeld() ? "held" : "awaiting promotion", text);
+                    .formatted(fleet, name, lookup.held() ? "held" : "awaiting promotion", text);
         }
         return rollout().isPresent()
                 ? "%s has not completed revision %s: %s".formatted(fleet, name, text)
@@ -88,27 +87,13 @@ record AwaitedDelivery(String fleet, String revision, Value lookup, List<String>
 
     /** The reason, with its details and the time that is left. */
     String fullReason() {
-        String left = Durations.until(field("reason.until"));
-        return Stream.concat(
-                                Stream.of(reason()),
-                                lookup.at("reason").at("details").textsOrEmpty().stream())
+        String left = Durations.until(lookup.reason().until());
+        return Stream.concat(Stream.of(reason()), lookup.reason().details().stream())
                         .collect(Collectors.joining("; "))
                 + (left.isEmpty() || left.equals("0s") ? "" : "; %s left".formatted(left));
     }
 
-    private boolean isHeld() {
-        return lookup.at("held").equals(Value.of(true));
-    }
-
     private boolean is(String outcome) {
-        return field("outcome").equals(outcome);
-    }
-
-    private String field(String path) {
-        return ResponseFields.text(lookup, path);
-    }
-
-    private static String status(Value rollout) {
-        return ResponseFields.text(rollout, "status");
+        return lookup.outcome().equals(outcome);
     }
 }

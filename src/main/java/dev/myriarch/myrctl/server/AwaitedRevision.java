@@ -1,10 +1,15 @@
 package dev.myriarch.myrctl.server;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.remote.RemoteException;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.Call;
+import dev.myriarch.platform.gen.view.CommitDetailView;
+import dev.myriarch.platform.gen.view.FleetHistoryView;
+import dev.myriarch.platform.gen.view.GitOpsIssueView;
+import dev.myriarch.platform.gen.view.GitOpsSyncStatusView;
+import dev.myriarch.platform.gen.view.RevisionLookupView;
+import dev.myriarch.platform.gen.view.RolloutView;
+import dev.myriarch.platform.gen.view.View;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,11 +25,10 @@ record AwaitedRevision(RestClient server, String prefix) {
         }
         try {
             return server.get(
-                            Operation.GET_COMMIT,
+                            CommitDetailView.GET_COMMIT,
                             Map.of("sha", revision),
                             List.of(new RestClient.Parameter("contains", prefix)))
-                    .at("contains")
-                    .equals(Value.of(true));
+                    .contains();
         } catch (RemoteException e) {
             if (e.kind() == RemoteException.Kind.UNREACHABLE) {
                 throw e;
@@ -35,16 +39,12 @@ record AwaitedRevision(RestClient server, String prefix) {
         }
     }
 
-    /**
-     * Why the server has not applied the commit, if it has rejected it or holds it back.
-     *
-     * @param status the API's {@code GitOpsStatus}
-     */
-    Optional<String> rejection(Value status) {
+    /** Why the server has not applied the commit, if it has rejected it or holds it back. */
+    Optional<String> rejection(GitOpsSyncStatusView status) {
         boolean isRejected =
-                ResponseFields.text(status, "state").equals("error")
-                        && isIn(ResponseFields.text(status, "latestCommit.sha"))
-                        && !isIn(ResponseFields.text(status, "appliedCommit.sha"));
+                status.state().equals("error")
+                        && isIn(status.latestCommit().sha())
+                        && !isIn(status.appliedCommit().sha());
         return isRejected
                 ? Optional.of(
                         "revision %s is not applied: %s"
@@ -53,37 +53,31 @@ record AwaitedRevision(RestClient server, String prefix) {
     }
 
     /** Whose file is invalid, for a caller who is not shown its errors. */
-    private String blocker(Value status) {
-        if (ResponseFields.list(status, "issues").stream()
-                .noneMatch(each ->
-                        ResponseFields.text(each, "severity").equals("error")
-                                && ResponseFields.text(each, "file").isEmpty())) {
+    private String blocker(GitOpsSyncStatusView status) {
+        if (status.issues().stream()
+                .noneMatch(each -> each.severity().equals("error") && each.file().isEmpty())) {
             return "";
         }
         return find(
-                        Operation.GET_COMMIT,
-                        Map.of("sha", ResponseFields.text(status, "latestCommit.sha")),
+                        CommitDetailView.GET_COMMIT,
+                        Map.of("sha", status.latestCommit().sha()),
                         List.of())
-                .filter(each -> !ResponseFields.list(each, "commit.blockedBy.files").isEmpty())
-                .map(each -> "; " + ResponseFields.text(each, "commit.blockedBy.text"))
+                .filter(each -> !each.commit().blockedBy().files().isEmpty())
+                .map(each -> "; " + each.commit().blockedBy().text())
                 .orElse("");
     }
 
     /** Why the repository cannot be read, or else the first error of its latest revision. */
-    private static String reason(Value status) {
-        String message = ResponseFields.text(status, "message");
-        List<Value> errors =
-                ResponseFields.list(status, "issues").stream()
-                        .filter(issue -> ResponseFields.text(issue, "severity").equals("error"))
-                        .toList();
-        if (!message.isEmpty() || errors.isEmpty()) {
-            return message;
+    private static String reason(GitOpsSyncStatusView status) {
+        List<GitOpsIssueView> errors =
+                status.issues().stream().filter(issue -> issue.severity().equals("error")).toList();
+        if (!status.message().isEmpty() || errors.isEmpty()) {
+            return status.message();
         }
-        Value first = errors.getFirst();
-        String file = ResponseFields.text(first, "file");
-        long line = ResponseFields.number(first, "line");
-        return (file.isEmpty() ? "" : file + (line > 0 ? ":" + line : "") + ": ")
-                + ResponseFields.text(first, "message")
+        GitOpsIssueView first = errors.getFirst();
+        String line = first.line() > 0 ? ":" + first.line() : "";
+        return (first.file().isEmpty() ? "" : first.file() + line + ": ")
+                + first.message()
                 + (errors.size() > 1 ? " (first of %d errors)".formatted(errors.size()) : "");
     }
 
@@ -93,15 +87,18 @@ record AwaitedRevision(RestClient server, String prefix) {
      */
     AwaitedDelivery delivery(String fleet, List<String> awaited) {
         String hash = prefix.length() < MIN_DIGITS ? completed() : prefix;
-        Value lookup =
+        RevisionLookupView lookup =
                 find(
-                                Operation.GET_FLEET_HISTORY,
+                                FleetHistoryView.GET_FLEET_HISTORY,
                                 Map.of("name", fleet),
                                 List.of(new RestClient.Parameter("revision", hash)))
-                        .map(history -> history.at("lookup"))
+                        .map(history -> history.lookup())
                         .orElseGet(() ->
                                 CommitDetailLookup.of(
-                                        find(Operation.GET_COMMIT, Map.of("sha", hash), List.of()),
+                                        find(
+                                                CommitDetailView.GET_COMMIT,
+                                                Map.of("sha", hash),
+                                                List.of()),
                                         fleet,
                                         id -> RolloutResolver.find(server, id),
                                         () -> latestRollout(fleet)));
@@ -109,26 +106,23 @@ record AwaitedRevision(RestClient server, String prefix) {
     }
 
     /** A restart or revert names a revision too, but does not bring its commits. */
-    private Optional<Value> latestRollout(String fleet) {
+    private Optional<RolloutView> latestRollout(String fleet) {
         return RolloutResolver.newest(server, fleet, new RestClient.Parameter("kind", "config"))
                 .filter(each ->
-                        ResponseFields.text(each, "origin").equals("gitops")
-                                ? isIn(ResponseFields.text(each, "toRef"))
-                                : ResponseFields.text(each, "toRef").startsWith(prefix));
+                        each.origin().equals("gitops")
+                                ? isIn(each.toRef())
+                                : each.toRef().startsWith(prefix));
     }
 
     private String completed() {
-        String applied =
-                ResponseFields.text(
-                        server.get(Operation.GET_GIT_OPS_STATUS, Map.of(), List.of()),
-                        "appliedCommit.sha");
+        String applied = server.get(GitOpsSyncStatusView.GET_GIT_OPS_STATUS).appliedCommit().sha();
         return !prefix.isEmpty() && applied.startsWith(prefix) ? applied : prefix;
     }
 
-    private Optional<Value> find(
-            Operation operation, Map<String, String> path, List<RestClient.Parameter> query) {
+    private <T extends View> Optional<T> find(
+            Call<T> call, Map<String, String> path, List<RestClient.Parameter> query) {
         try {
-            return Optional.of(server.get(operation, path, query));
+            return Optional.of(server.get(call, path, query));
         } catch (RemoteException e) {
             if (e.kind() != RemoteException.Kind.REFUSED) {
                 throw e;
@@ -139,7 +133,7 @@ record AwaitedRevision(RestClient server, String prefix) {
 
     Optional<String> rejection() {
         try {
-            return rejection(server.get(Operation.GET_GIT_OPS_STATUS, Map.of(), List.of()));
+            return rejection(server.get(GitOpsSyncStatusView.GET_GIT_OPS_STATUS));
         } catch (RemoteException e) {
             if (e.kind() == RemoteException.Kind.UNREACHABLE) {
                 throw e;

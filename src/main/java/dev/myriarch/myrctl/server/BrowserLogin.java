@@ -7,9 +7,9 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.remote.Access;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.AuthConfigInfoView;
+import dev.myriarch.platform.gen.view.ProgramSessionView;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -18,7 +18,6 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -48,7 +47,7 @@ final class BrowserLogin {
      */
     Secret token(Access access) {
         try (RestClient server = ServerOptions.open(cli, access)) {
-            server.get(Operation.GET_AUTH_CONFIG, Map.of(), List.of());
+            server.get(AuthConfigInfoView.GET_AUTH_CONFIG);
         }
         byte[] random = new byte[32];
         new SecureRandom().nextBytes(random);
@@ -74,12 +73,12 @@ final class BrowserLogin {
             throw CommandException.trouble("the browser cannot return to this program: " + e);
         }
         try (RestClient server = ServerOptions.open(cli, access)) {
-            Value session =
+            ProgramSessionView session =
                     server.post(
-                            Operation.PROGRAM_LOGIN,
+                            ProgramSessionView.PROGRAM_LOGIN,
                             Map.of(),
                             Value.ofTexts(Map.of("code", code, "verifier", verifier)));
-            return new Secret(ResponseFields.text(session, "token"));
+            return new Secret(session.token());
         }
     }
 

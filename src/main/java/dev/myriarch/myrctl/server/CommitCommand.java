@@ -1,17 +1,23 @@
 package dev.myriarch.myrctl.server;
 
+import static dev.myriarch.myrctl.cli.OutputText.plain;
+
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
-import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.recovery.CommitActionOptions;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.ChangeIssues;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.CommitActionPlanView;
+import dev.myriarch.platform.gen.view.CommitActionResultView;
+import dev.myriarch.platform.gen.view.CommitApprovalResultListView;
+import dev.myriarch.platform.gen.view.CommitApprovalResultView;
+import dev.myriarch.platform.gen.view.CommitDetailView;
+import dev.myriarch.platform.gen.view.GitOpsIssueView;
+import dev.myriarch.platform.gen.view.RolloutView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +64,9 @@ public final class CommitCommand {
         return run(
                 commit,
                 new CommitActionOptions.Action(
-                        Operation.GET_COMMIT_UNDO_PLAN, Operation.UNDO_COMMIT, fields),
+                        CommitActionPlanView.GET_COMMIT_UNDO_PLAN,
+                        CommitActionResultView.UNDO_COMMIT,
+                        fields),
                 options);
     }
 
@@ -73,7 +81,9 @@ public final class CommitCommand {
         return run(
                 commit,
                 new CommitActionOptions.Action(
-                        Operation.GET_COMMIT_ACCEPT_PLAN, Operation.ACCEPT_COMMIT, reason.body()),
+                        CommitActionPlanView.GET_COMMIT_ACCEPT_PLAN,
+                        CommitActionResultView.ACCEPT_COMMIT,
+                        reason.body()),
                 options);
     }
 
@@ -88,7 +98,9 @@ public final class CommitCommand {
         return run(
                 commit,
                 new CommitActionOptions.Action(
-                        Operation.GET_COMMIT_PROMOTE_PLAN, Operation.PROMOTE_COMMIT, reason.body()),
+                        CommitActionPlanView.GET_COMMIT_PROMOTE_PLAN,
+                        CommitActionResultView.PROMOTE_COMMIT,
+                        reason.body()),
                 options);
     }
 
@@ -116,15 +128,11 @@ public final class CommitCommand {
             @Mixin ConfirmationPrompt confirmation,
             @Mixin ActionOptions options) {
         try (RestClient server = options.connect(cli)) {
-            Value detail = server.get(Operation.GET_COMMIT, Map.of("sha", sha), List.of());
-            List<Value> waiting =
-                    ResponseFields.list(detail, "rollouts").stream()
-                            .filter(rollout ->
-                                    ResponseFields.text(rollout, "status")
-                                            .equals("waiting_approval"))
-                            .map(rollout ->
-                                    RolloutResolver.find(
-                                            server, ResponseFields.text(rollout, "id")))
+            CommitDetailView detail = server.get(CommitDetailView.GET_COMMIT, Map.of("sha", sha));
+            List<RolloutView> waiting =
+                    detail.rollouts().stream()
+                            .filter(rollout -> rollout.status().equals("waiting_approval"))
+                            .map(rollout -> RolloutResolver.find(server, rollout.id()))
                             .toList();
             if (waiting.isEmpty()) {
                 throw CommandException.negative(
@@ -132,12 +140,12 @@ public final class CommitCommand {
             }
             describe(detail, waiting);
             confirmation.ask(cli, "approve " + Plural.of(waiting.size(), "wave"));
-            Value response =
+            CommitApprovalResultListView response =
                     server.post(
-                            Operation.APPROVE_COMMIT,
-                            Map.of("sha", ResponseFields.text(detail, "commit.sha")),
+                            CommitApprovalResultListView.APPROVE_COMMIT,
+                            Map.of("sha", detail.commit().sha()),
                             request(waiting, reason));
-            List<Value> results = ResponseFields.list(response, "items");
+            List<CommitApprovalResultView> results = response.items();
             options.print(
                     cli,
                     response,
@@ -145,70 +153,52 @@ public final class CommitCommand {
                             results.stream()
                                     .map(CommitCommand::line)
                                     .collect(Collectors.joining("\n")));
-            return results.stream()
-                            .allMatch(result -> ResponseFields.text(result, "error").isEmpty())
+            return results.stream().allMatch(result -> result.error().isEmpty())
                     ? 0
                     : CommandException.NEGATIVE;
         }
     }
 
     /** What the approver needs to know, on standard error like the prompt. */
-    private void describe(Value detail, List<Value> waiting) {
+    private void describe(CommitDetailView detail, List<RolloutView> waiting) {
         List<String> lines = new ArrayList<>();
-        String subject = ResponseFields.text(detail, "commit.subject");
+        String subject = detail.commit().subject();
         if (!subject.isEmpty()) {
-            lines.add("%s (%s)".formatted(subject, ResponseFields.text(detail, "commit.author")));
+            lines.add("%s (%s)".formatted(subject, detail.commit().author()));
         }
-        ChangeIssues issues = ChangeIssues.of(ResponseFields.list(detail, "issues"));
-        for (Value issue : issues.shown()) {
-            lines.add(
-                    "warning: %s:%d: %s"
-                            .formatted(
-                                    ResponseFields.text(issue, "file"),
-                                    ResponseFields.number(issue, "line"),
-                                    ResponseFields.text(issue, "message")));
+        ChangeIssues issues = ChangeIssues.of(detail.issues());
+        for (GitOpsIssueView issue : issues.shown()) {
+            lines.add("warning: %s:%d: %s".formatted(issue.file(), issue.line(), issue.message()));
         }
         issues.oldSummary().ifPresent(old -> lines.add("not shown: " + old));
-        for (Value rollout : waiting) {
-            boolean untested = ResponseFields.number(rollout, "counts.succeeded") == 0;
+        for (RolloutView rollout : waiting) {
+            boolean untested = rollout.counts().succeeded() == 0;
             lines.add(
                     RolloutWatch.line(rollout)
                             + (untested ? "; no host has run this change successfully" : ""));
         }
-        lines.forEach(line -> cli.err().println(OutputText.plain(line)));
+        lines.forEach(line -> cli.err().println(plain(line)));
         cli.err().flush();
     }
 
     /** Names the waves that were shown, so that one that begins meanwhile is not approved. */
-    private static Value.Mapping request(List<Value> waiting, ReasonOption reason) {
+    private static Map<String, Value> request(List<RolloutView> waiting, ReasonOption reason) {
         Map<String, Value> body = reason.body();
-        body.put(
-                "waves",
-                new Value.Sequence(
-                        waiting.stream()
-                                .<Value>map(rollout ->
-                                        new Value.Mapping(
-                                                Map.of(
-                                                        "rolloutId",
-                                                                Value.of(
-                                                                        ResponseFields.text(
-                                                                                rollout, "id")),
-                                                        "wave",
-                                                                Value.of(
-                                                                        ResponseFields.number(
-                                                                                rollout,
-                                                                                "currentWave")))))
-                                .toList()));
-        return new Value.Mapping(body);
+        body.put("waves", new Value.Sequence(waiting.stream().map(CommitCommand::wave).toList()));
+        return body;
     }
 
-    private static String line(Value result) {
-        String error = ResponseFields.text(result, "error");
-        return OutputText.plain(
-                "%s: wave %d %s"
-                        .formatted(
-                                ResponseFields.text(result, "fleetName"),
-                                ResponseFields.number(result, "wave") + 1,
-                                error.isEmpty() ? "approved" : "not approved: " + error));
+    private static Value wave(RolloutView rollout) {
+        return new Value.Mapping(
+                Map.of(
+                        "rolloutId",
+                        Value.of(rollout.id()),
+                        "wave",
+                        Value.of(rollout.currentWave())));
+    }
+
+    private static String line(CommitApprovalResultView result) {
+        String outcome = result.error().isEmpty() ? "approved" : "not approved: " + result.error();
+        return plain("%s: wave %d %s".formatted(result.fleetName(), result.wave() + 1, outcome));
     }
 }

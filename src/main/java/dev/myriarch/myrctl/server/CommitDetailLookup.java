@@ -1,8 +1,15 @@
 package dev.myriarch.myrctl.server;
 
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.view.RolloutDescription;
+import dev.myriarch.platform.gen.view.CommitDetailView;
+import dev.myriarch.platform.gen.view.CommitStageView;
+import dev.myriarch.platform.gen.view.MissingRolloutView;
+import dev.myriarch.platform.gen.view.PromotionStageView;
+import dev.myriarch.platform.gen.view.RevisionLookupView;
+import dev.myriarch.platform.gen.view.RolloutSummaryView;
+import dev.myriarch.platform.gen.view.RolloutView;
+import dev.myriarch.platform.gen.view.View;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,75 +30,70 @@ final class CommitDetailLookup {
     private CommitDetailLookup() {}
 
     /**
-     * @param detail the API's {@code CommitDetail}; empty for an unknown commit
+     * @param detail empty for an unknown commit
      * @param rolloutById reads the rollout of a later commit that includes this one
      * @param latest the fleet's latest configuration rollout, if its revision contains the commit
-     * @return a {@code RevisionLookup}
      */
-    static Value of(
-            Optional<Value> detail,
+    static RevisionLookupView of(
+            Optional<CommitDetailView> detail,
             String fleet,
-            Function<String, Value> rolloutById,
-            Supplier<Optional<Value>> latest) {
+            Function<String, RolloutView> rolloutById,
+            Supplier<Optional<RolloutView>> latest) {
         if (detail.isEmpty()) {
-            return lookup(
-                    "coming",
-                    "not_synced",
-                    "the server has not synced the commit",
-                    false,
-                    List.of());
+            String text = "the server has not synced the commit";
+            return lookup("coming", "not_synced", text, false, List.of());
         }
-        Value commit = detail.get();
-        String result = ResponseFields.text(commit, "commit.result");
-        Optional<Value> later = latest.get();
+        CommitDetailView commit = detail.get();
+        String result = commit.commit().result();
+        Optional<RolloutView> later = latest.get();
         if (!result.equals("applied") && later.isEmpty()) {
-            return lookup(
-                    result.equals("invalid") ? "blocked" : "coming",
-                    "rejected",
-                    "it is not applied",
-                    false,
-                    List.of());
+            String outcome = result.equals("invalid") ? "blocked" : "coming";
+            return lookup(outcome, "rejected", "it is not applied", false, List.of());
         }
-        Optional<Value> missing = own(commit, "withoutRollout", fleet).findFirst();
-        String code = missing.map(each -> ResponseFields.text(each, "reason")).orElse("no_change");
-        Stream<Value> listed =
+        Optional<MissingRolloutView> missing =
+                commit.withoutRollout().stream()
+                        .filter(each -> each.fleetName().equals(fleet))
+                        .findFirst();
+        String code = missing.map(each -> each.reason()).orElse("no_change");
+        Stream<RolloutSummaryView> listed =
                 code.equals("later_commit")
-                        ? missing
-                                .map(each -> ResponseFields.text(each, "rolloutId"))
-                                .filter(id -> !id.isEmpty())
-                                .map(rolloutById)
-                                .stream()
-                        : own(commit, "rollouts", fleet);
-        List<Value> rollouts = latest(Stream.concat(later.stream(), listed).toList());
+                        ? missing.stream()
+                                .filter(each -> !each.rolloutId().isEmpty())
+                                .map(each ->
+                                        RolloutDescription.summary(
+                                                rolloutById.apply(each.rolloutId())))
+                        : commit.rollouts().stream().filter(each -> each.fleetName().equals(fleet));
+        List<RolloutSummaryView> rollouts =
+                latest(
+                        Stream.concat(later.map(RolloutDescription::summary).stream(), listed)
+                                .toList());
         if (!rollouts.isEmpty()) {
             return lookup(outcome(rollouts), "rollout", "see its rollout", false, rollouts);
         }
-        Value stage =
-                own(commit, "stages", fleet)
+        PromotionStageView stage =
+                commit.stages().stream()
+                        .filter(each -> each.fleetName().equals(fleet))
+                        .map(CommitStageView::promotion)
                         .findFirst()
-                        .orElseGet(Value::emptyMapping)
-                        .at("promotion");
-        String state = ResponseFields.text(stage, "state");
+                        .orElse(new PromotionStageView(Value.ofNull()));
         boolean isFinal =
                 FINAL_REASONS.contains(code)
-                        || state.equals("replaced")
-                        || ResponseFields.list(stage, "waits").stream()
+                        || stage.state().equals("replaced")
+                        || stage.waits().stream()
                                 .anyMatch(each ->
-                                        Set.of("failed", "reverted")
-                                                .contains(ResponseFields.text(each, "reason")));
+                                        Set.of("failed", "reverted").contains(each.reason()));
         return lookup(
                 isFinal ? "blocked" : "coming",
                 code,
-                missing.map(each -> ResponseFields.text(each, "text"))
-                        .orElse("the commit changes no fleet of this name"),
-                state.equals("held"),
+                missing.map(each -> each.text()).orElse("the commit changes no fleet of this name"),
+                stage.state().equals("held"),
                 List.of());
     }
 
-    private static String outcome(List<Value> rollouts) {
+    private static String outcome(List<RolloutSummaryView> rollouts) {
         List<String> open =
                 rollouts.stream()
-                        .map(each -> ResponseFields.text(each, "status"))
+                        .map(each -> each.status())
                         .filter(status -> !status.equals("completed"))
                         .toList();
         if (open.isEmpty()) {
@@ -101,8 +103,8 @@ final class CommitDetailLookup {
     }
 
     /** The first of each kind; a collector upgrade counts only alone. */
-    private static List<Value> latest(List<Value> rollouts) {
-        Map<String, Value> byKind = new TreeMap<>();
+    private static List<RolloutSummaryView> latest(List<RolloutSummaryView> rollouts) {
+        Map<String, RolloutSummaryView> byKind = new TreeMap<>();
         rollouts.forEach(each -> byKind.putIfAbsent(RolloutDescription.kind(each), each));
         if (byKind.size() > 1) {
             byKind.remove("version");
@@ -110,22 +112,22 @@ final class CommitDetailLookup {
         return List.copyOf(byKind.values());
     }
 
-    private static Stream<Value> own(Value commit, String list, String fleet) {
-        return ResponseFields.list(commit, list).stream()
-                .filter(each -> ResponseFields.text(each, "fleetName").equals(fleet));
-    }
-
-    private static Value lookup(
-            String outcome, String code, String text, boolean isHeld, List<Value> rollouts) {
-        return new Value.Mapping(
-                Map.of(
-                        "outcome",
-                        Value.of(outcome),
-                        "held",
-                        Value.of(isHeld),
-                        "reason",
-                        Value.ofTexts(Map.of("code", code, "text", text)),
-                        "rollouts",
-                        new Value.Sequence(rollouts)));
+    private static RevisionLookupView lookup(
+            String outcome,
+            String code,
+            String text,
+            boolean isHeld,
+            List<RolloutSummaryView> rollouts) {
+        return new RevisionLookupView(
+                new Value.Mapping(
+                        Map.of(
+                                "outcome",
+                                Value.of(outcome),
+                                "held",
+                                Value.of(isHeld),
+                                "reason",
+                                Value.ofTexts(Map.of("code", code, "text", text)),
+                                "rollouts",
+                                View.sequence(rollouts))));
     }
 }

@@ -7,6 +7,9 @@ import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.ActionAcceptedView;
+import dev.myriarch.platform.gen.view.ConnectionOverviewView;
+import dev.myriarch.platform.gen.view.ConnectionPlanView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +121,7 @@ public final class ConnectionCommand {
         }
         return options.run(
                 cli,
-                server -> server.get(Operation.GET_CONNECTIONS, Map.of(), query),
+                server -> server.get(ConnectionOverviewView.GET_CONNECTIONS, Map.of(), query),
                 ConnectionFormatter::overview);
     }
 
@@ -139,7 +142,8 @@ public final class ConnectionCommand {
         parts.names().forEach(name -> query.add(new RestClient.Parameter("change", name)));
         Map<String, Value> body = dryRun ? Map.of() : fleets.body(reason);
         try (RestClient server = options.connect(cli)) {
-            Value plan = server.get(Operation.GET_CONNECTION_PLAN, Map.of(), query);
+            ConnectionPlanView plan =
+                    server.get(ConnectionPlanView.GET_CONNECTION_PLAN, Map.of(), query);
             if (dryRun) {
                 options.print(cli, plan, ConnectionFormatter::plan);
                 return 0;
@@ -153,7 +157,11 @@ public final class ConnectionCommand {
                     new Value.Sequence(parts.names().stream().<Value>map(Value::of).toList()));
             options.print(
                     cli,
-                    server.post(Operation.CHANGE_CONNECTION, Map.of(), new Value.Mapping(body)),
+                    new ActionAcceptedView(
+                            server.post(
+                                    Operation.CHANGE_CONNECTION,
+                                    Map.of(),
+                                    new Value.Mapping(body))),
                     ActionOptions::message);
             return 0;
         }

@@ -5,7 +5,6 @@ import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.remote.RemoteException;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import dev.myriarch.myrctl.view.AgentDescription;
@@ -15,10 +14,16 @@ import dev.myriarch.myrctl.view.DescriptionBuilder;
 import dev.myriarch.myrctl.view.FleetDescription;
 import dev.myriarch.myrctl.view.RolloutDescription;
 import dev.myriarch.myrctl.view.TerminalText;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.AgentDetailView;
+import dev.myriarch.platform.gen.view.AgentEventListView;
+import dev.myriarch.platform.gen.view.BlueprintDetailView;
+import dev.myriarch.platform.gen.view.CommitDetailView;
+import dev.myriarch.platform.gen.view.FleetDetailView;
+import dev.myriarch.platform.gen.view.FleetPromotionView;
+import dev.myriarch.platform.gen.view.RolloutTargetPageView;
+import dev.myriarch.platform.gen.view.RolloutView;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,25 +75,14 @@ public final class DescribeCommand implements Callable<Integer> {
             RestClient server, ResourceTable kind, String name, ResourceClient.Item item) {
         Value detail = item.detail();
         return switch (kind) {
-            case AGENTS ->
-                    AgentDescription.of(
-                            detail, related(server, Operation.LIST_AGENT_EVENTS, item, FIRST_FEW));
-            case ROLLOUTS ->
-                    RolloutDescription.of(
-                            detail,
-                            related(
-                                    server,
-                                    Operation.LIST_ROLLOUT_TARGETS,
-                                    item,
-                                    FIRST_FEW,
-                                    new Parameter("status", "failed")));
-            case COMMITS -> CommitDescription.of(detail, name);
-            case FLEETS ->
-                    FleetDescription.of(
-                            detail,
-                            promotion(server, ResponseFields.text(detail, "fleet.name"))
-                                    .orElseGet(Value::emptyMapping));
-            case BLUEPRINTS -> BlueprintDescription.of(detail);
+            case AGENTS -> agent(server, new AgentDetailView(detail));
+            case ROLLOUTS -> rollout(server, new RolloutView(detail));
+            case COMMITS -> CommitDescription.of(new CommitDetailView(detail), name);
+            case FLEETS -> {
+                var fleet = new FleetDetailView(detail);
+                yield FleetDescription.of(fleet, promotion(server, fleet.fleet().name()));
+            }
+            case BLUEPRINTS -> BlueprintDescription.of(new BlueprintDetailView(detail));
             case HOSTS,
                     RELEASES,
                     CHANNELS,
@@ -100,22 +94,30 @@ public final class DescribeCommand implements Callable<Integer> {
         };
     }
 
-    private static List<Value> related(
-            RestClient server, Operation operation, ResourceClient.Item item, Parameter... query) {
-        Map<String, String> path = Map.of("id", ResponseFields.text(item.summary(), "id"));
-        return ResponseFields.list(server.get(operation, path, List.of(query)), "items");
+    private static String agent(RestClient server, AgentDetailView agent) {
+        Map<String, String> path = Map.of("id", agent.summary().id());
+        AgentEventListView events =
+                server.get(AgentEventListView.LIST_AGENT_EVENTS, path, List.of(FIRST_FEW));
+        return AgentDescription.of(agent, events.items());
+    }
+
+    private static String rollout(RestClient server, RolloutView rollout) {
+        List<Parameter> failed = List.of(FIRST_FEW, new Parameter("status", "failed"));
+        Map<String, String> path = Map.of("id", rollout.id());
+        RolloutTargetPageView targets =
+                server.get(RolloutTargetPageView.LIST_ROLLOUT_TARGETS, path, failed);
+        return RolloutDescription.of(rollout, targets.items());
     }
 
     /** Empty on a server of an earlier release. */
-    private static Optional<Value> promotion(RestClient server, String fleet) {
+    private static FleetPromotionView promotion(RestClient server, String fleet) {
         try {
-            return Optional.of(
-                    server.get(Operation.GET_FLEET_PROMOTION, Map.of("name", fleet), List.of()));
+            return server.get(FleetPromotionView.GET_FLEET_PROMOTION, Map.of("name", fleet));
         } catch (RemoteException e) {
             if (e.kind() != RemoteException.Kind.REFUSED) {
                 throw e;
             }
-            return Optional.empty();
+            return new FleetPromotionView(Value.ofNull());
         }
     }
 }

@@ -11,12 +11,18 @@ import dev.myriarch.myrctl.recovery.ActionPlanText;
 import dev.myriarch.myrctl.recovery.PlanRequests;
 import dev.myriarch.myrctl.recovery.PromoteOptions;
 import dev.myriarch.myrctl.recovery.PromotionPlanText;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.FailureFormatter;
 import dev.myriarch.myrctl.view.PlanSteps;
 import dev.myriarch.myrctl.view.TerminalText;
 import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.AcceptedFailuresView;
+import dev.myriarch.platform.gen.view.ActionPlanView;
+import dev.myriarch.platform.gen.view.FleetActionResultView;
+import dev.myriarch.platform.gen.view.FleetFailuresView;
+import dev.myriarch.platform.gen.view.PromotionPlanView;
+import dev.myriarch.platform.gen.view.RestartPlanView;
+import dev.myriarch.platform.gen.view.RevertPlanView;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -70,43 +76,39 @@ public final class FleetCommand {
         Map<String, String> path = Map.of("name", fleet);
         Map<String, Value> body = dryRun ? Map.of() : withReason(reason);
         try (RestClient server = options.connect(cli)) {
-            Value plan =
+            RevertPlanView plan =
                     server.get(
-                            Operation.GET_FLEET_REVERT_PLAN,
+                            RevertPlanView.GET_FLEET_REVERT_PLAN,
                             path,
                             to.isEmpty() ? List.of() : List.of(new RestClient.Parameter("to", to)));
+            Function<RevertPlanView, String> text =
+                    each -> RevertFormatter.plan(fleet, each, expedite);
             if (dryRun) {
                 options.printPlan(
                         cli,
                         plan,
-                        each ->
-                                RevertFormatter.revisions(each)
-                                        + RevertFormatter.plan(fleet, each, expedite));
+                        RevertPlanView::new,
+                        each -> RevertFormatter.revisions(each) + text.apply(each));
             }
-            PlanRequests.requireAccepted(plan);
+            PlanRequests.requireAccepted(plan.refusal());
             if (!dryRun) {
                 // With the prompt, so that the output is only the result.
-                cli.err()
-                        .print(
-                                PlanSteps.first(
-                                                cli,
-                                                each -> RevertFormatter.plan(fleet, each, expedite))
-                                        .apply(plan));
+                cli.err().print(PlanSteps.first(cli, plan, RevertPlanView::new, text));
                 cli.err().print(cli.hasPerson() ? TerminalText.PIN : "");
                 cli.err().flush();
                 confirmation.ask(
                         cli,
                         "Undo this in fleet "
                                 + fleet
-                                + ActionPlanText.despiteLostMasking(List.of(plan.at("plan"))));
-                body.put("to", plan.at("to"));
+                                + ActionPlanText.despiteLostMasking(List.of(plan.plan())));
+                body.put("to", Value.of(plan.to()));
                 if (!confirmation.isSkipped()) {
-                    body.putAll(PlanRequests.id(plan.at("plan")));
+                    body.putAll(PlanRequests.id(plan.plan().planId()));
                 }
                 body.put("expedite", Value.of(expedite));
                 options.print(
                         cli,
-                        server.post(Operation.REVERT_FLEET, path, new Value.Mapping(body)),
+                        server.post(FleetActionResultView.REVERT_FLEET, path, body),
                         RevertFormatter::result);
             }
             return 0;
@@ -133,8 +135,8 @@ public final class FleetCommand {
             @Mixin ConfirmationPrompt confirmation,
             @Mixin ActionOptions options) {
         Map<String, String> path = Map.of("name", fleet);
-        Function<RestClient, Value> open =
-                server -> server.get(Operation.LIST_FLEET_FAILURES, path, List.of());
+        Function<RestClient, FleetFailuresView> open =
+                server -> server.get(FleetFailuresView.LIST_FLEET_FAILURES, path);
         if (dryRun) {
             return options.run(cli, open, FailureFormatter::open);
         }
@@ -148,18 +150,15 @@ public final class FleetCommand {
                                     failures == null
                                             ? confirmed(fleet, open.apply(server), confirmation)
                                             : failures));
-                    return server.post(
-                            Operation.ACCEPT_FLEET_FAILURES, path, new Value.Mapping(body));
+                    return server.post(AcceptedFailuresView.ACCEPT_FLEET_FAILURES, path, body);
                 },
                 FailureFormatter::accepted);
     }
 
     /** The IDs of the failures that it has shown. */
-    private List<String> confirmed(String fleet, Value open, ConfirmationPrompt confirmation) {
-        List<String> ids =
-                ResponseFields.list(open, "items").stream()
-                        .map(each -> ResponseFields.text(each, "id"))
-                        .toList();
+    private List<String> confirmed(
+            String fleet, FleetFailuresView open, ConfirmationPrompt confirmation) {
+        List<String> ids = open.items().stream().map(each -> each.id()).toList();
         if (ids.isEmpty()) {
             throw CommandException.negative("fleet " + fleet + " has no open failure");
         }
@@ -184,11 +183,11 @@ public final class FleetCommand {
             @Mixin ReasonOption reason,
             @Mixin ActionOptions options) {
         Map<String, String> path = Map.of("name", fleet);
-        Function<RestClient, Value> plan =
-                server -> server.get(Operation.GET_FLEET_UNPIN_PLAN, path, List.of());
+        Function<RestClient, ActionPlanView> plan =
+                server -> server.get(ActionPlanView.GET_FLEET_UNPIN_PLAN, path);
         if (dryRun) {
             try (RestClient server = options.connect(cli)) {
-                options.printPlan(cli, plan.apply(server), ActionPlanText::of);
+                options.printPlan(cli, plan.apply(server), ActionPlanView::new, ActionPlanText::of);
                 return 0;
             }
         }
@@ -196,12 +195,12 @@ public final class FleetCommand {
                 cli,
                 server -> {
                     Map<String, Value> body = reason.body();
-                    Value shown = PlanRequests.show(cli, () -> plan.apply(server));
+                    ActionPlanView shown = PlanRequests.show(cli, () -> plan.apply(server));
                     if (cli.hasPerson() && !isConfirmed && PlanRequests.mayRestoreOrUnmask(shown)) {
                         ConfirmationPrompt.prompt(cli, "Unpin fleet " + OutputText.plain(fleet));
-                        body.putAll(PlanRequests.id(shown));
+                        body.putAll(PlanRequests.id(shown.planId()));
                     }
-                    return server.post(Operation.UNPIN_FLEET, path, new Value.Mapping(body));
+                    return server.post(FleetActionResultView.UNPIN_FLEET, path, body);
                 },
                 RevertFormatter::result);
     }
@@ -218,9 +217,9 @@ public final class FleetCommand {
         promotion.check(reason.body());
         try (RestClient server = options.connect(cli)) {
             if (promotion.isDryRun()) {
-                Value plan = promotion.plan(server, fleet);
-                options.printPlan(cli, plan, PromotionPlanText::of);
-                PlanRequests.requireAccepted(plan);
+                PromotionPlanView plan = promotion.plan(server, fleet);
+                options.printPlan(cli, plan, PromotionPlanView::new, PromotionPlanText::of);
+                PlanRequests.requireAccepted(plan.refusal());
             } else {
                 options.print(
                         cli,
@@ -248,15 +247,15 @@ public final class FleetCommand {
                     cli,
                     server ->
                             server.get(
-                                    Operation.GET_FLEET_RESTART_PLAN,
-                                    Map.of("name", fleet),
-                                    List.of()),
+                                    RestartPlanView.GET_FLEET_RESTART_PLAN, Map.of("name", fleet)),
                     plan -> RevertFormatter.restartPlan(fleet, plan));
         }
-        Value.Mapping body = new Value.Mapping(withReason(reason));
+        Map<String, Value> body = withReason(reason);
         return options.run(
                 cli,
-                server -> server.post(Operation.RESTART_FLEET, Map.of("name", fleet), body),
+                server ->
+                        server.post(
+                                FleetActionResultView.RESTART_FLEET, Map.of("name", fleet), body),
                 RevertFormatter::result);
     }
 

@@ -1,7 +1,8 @@
 package dev.myriarch.myrctl.server;
 
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.WindowCalendarView;
+import dev.myriarch.platform.gen.view.WindowSpanView;
+import dev.myriarch.platform.gen.view.ZoneWindowsView;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,24 +14,23 @@ final class FreezeWarnings {
     private FreezeWarnings() {}
 
     /**
-     * @param calendar the response of {@code GET /windows}
      * @return one sentence for each fleet and each freeze that is in effect now
      */
-    static List<String> of(Value calendar, Set<String> fleets) {
-        String now = ResponseFields.text(calendar, "from");
+    static List<String> of(WindowCalendarView calendar, Set<String> fleets) {
+        String now = calendar.from();
         Map<String, Set<String>> zones = new TreeMap<>();
-        for (Value row : ResponseFields.list(calendar, "items")) {
-            for (Value span : ResponseFields.list(row, "spans")) {
-                String freeze = ResponseFields.text(span, "freeze");
-                if (freeze.isEmpty() || !ResponseFields.text(span, "from").equals(now)) {
+        for (ZoneWindowsView row : calendar.items()) {
+            for (WindowSpanView span : row.spans()) {
+                String freeze = span.freeze();
+                if (freeze.isEmpty() || !span.from().equals(now)) {
                     continue;
                 }
-                row.at("fleets").textsOrEmpty().stream()
+                row.fleets().stream()
                         .filter(fleets::contains)
                         .map(fleet -> "the freeze \"%s\" of fleet %s".formatted(freeze, fleet))
                         .forEach(name ->
                                 zones.computeIfAbsent(name, _ -> new TreeSet<>())
-                                        .add(ResponseFields.text(row, "timezone")));
+                                        .add(row.timezone()));
             }
         }
         return zones.entrySet().stream()

@@ -6,11 +6,12 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FormatOption;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import dev.myriarch.myrctl.view.CommitLines;
 import dev.myriarch.myrctl.view.WarningText;
+import dev.myriarch.platform.gen.view.AgentSummaryView;
+import dev.myriarch.platform.gen.view.FleetSummaryView;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -157,11 +158,11 @@ public final class GetCommand implements Callable<Integer> {
 
     /** Only agents and fleets have a status. */
     private void warnOfStatus(Value summary) {
-        statusWarnings.print(WarningText.of(summary.at("revisionStatus"), ""));
+        var fleet = new FleetSummaryView(summary);
         statusWarnings.print(
-                WarningText.of(
-                        summary.at("status").at("revisionStatus"),
-                        ResponseFields.text(summary, "fleet.name")));
+                WarningText.of(new AgentSummaryView(summary).revisionStatus().warnings(), ""));
+        statusWarnings.print(
+                WarningText.of(fleet.status().revisionStatus().warnings(), fleet.fleet().name()));
     }
 
     private void printList(String format, ResourceTable kind, ResourceClient.Found found) {

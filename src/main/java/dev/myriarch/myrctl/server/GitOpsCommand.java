@@ -4,6 +4,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.ActionAcceptedView;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,7 +35,9 @@ public final class GitOpsCommand {
                 server -> {
                     new WarningPrinter(cli).query(server, "");
                     return server.post(
-                            Operation.TRIGGER_GIT_OPS_SYNC, Map.of(), Value.emptyMapping());
+                            ActionAcceptedView.TRIGGER_GIT_OPS_SYNC,
+                            Map.of(),
+                            Value.emptyMapping());
                 },
                 ActionOptions::message);
     }

@@ -3,21 +3,17 @@ package dev.myriarch.myrctl.server;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.SecretText;
 import dev.myriarch.lib.base.TextException;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.remote.Access;
 import dev.myriarch.myrctl.remote.ContextFile;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.MeView;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -86,18 +82,14 @@ public final class LoginCommand implements Callable<Integer> {
                         : token();
         Access access = new Access(address, token, authorities);
         try (RestClient server = ServerOptions.open(cli, access)) {
-            Value me = server.get(Operation.GET_ME, Map.of(), List.of());
+            MeView me = server.get(MeView.GET_ME);
             String context = Optional.ofNullable(name).orElse(access.server().getHost());
             ContextFile file = ServerOptions.contexts(cli);
             file.write(file.read().with(context, access));
             cli.out()
                     .println(
                             "signed in to %s as %s (%s), context %s"
-                                    .formatted(
-                                            access.server(),
-                                            ResponseFields.text(me, "name"),
-                                            ResponseFields.text(me, "role"),
-                                            context));
+                                    .formatted(access.server(), me.name(), me.role(), context));
             return 0;
         }
     }

@@ -1,13 +1,12 @@
 package dev.myriarch.myrctl.server;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.LogLine;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.AgentLogEntryView;
+import dev.myriarch.platform.gen.view.AgentLogListView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -78,19 +77,16 @@ public final class LogsCommand implements Callable<Integer> {
         Duration followFor = RolloutCommand.duration(timeout);
         try (RestClient server = options.connect(cli)) {
             String id = AgentIdResolver.id(server, agent.replaceFirst("^agents?/", ""));
-            List<Value> stored = entries(server, id);
-            List<Value> recent =
+            List<AgentLogEntryView> stored = entries(server, id);
+            List<AgentLogEntryView> recent =
                     stored.stream()
-                            .filter(entry ->
-                                    !Instant.parse(ResponseFields.text(entry, "time"))
-                                            .isBefore(start))
+                            .filter(entry -> !Instant.parse(entry.time()).isBefore(start))
                             .toList();
             recent.stream()
                     .skip(tail < 0 ? 0 : Math.max(0, recent.size() - tail))
                     .forEach(this::print);
             if (stored.isEmpty()) {
-                boolean isReporting =
-                        TopCommand.agentFlow(server, id).at("reporting").equals(Value.of(true));
+                boolean isReporting = TopCommand.agentFlow(server, id).reporting();
                 cli.err()
                         .println(
                                 isReporting
@@ -104,13 +100,14 @@ public final class LogsCommand implements Callable<Integer> {
     }
 
     /** Compares whole responses, because entries can arrive late and a repeat changes its entry. */
-    private int follow(RestClient server, String id, List<Value> stored, Duration duration) {
-        Set<Value> known = new HashSet<>(stored);
+    private int follow(
+            RestClient server, String id, List<AgentLogEntryView> stored, Duration duration) {
+        Set<AgentLogEntryView> known = new HashSet<>(stored);
         return new RolloutWatch(duration)
                 .until(
                         "stopped following after " + timeout,
                         () -> {
-                            List<Value> entries = entries(server, id);
+                            List<AgentLogEntryView> entries = entries(server, id);
                             entries.stream()
                                     .filter(entry -> !known.contains(entry))
                                     .forEach(this::print);
@@ -123,14 +120,12 @@ public final class LogsCommand implements Callable<Integer> {
                         });
     }
 
-    private void print(Value entry) {
-        options.printNext(cli, entry, LogLine::of);
+    private void print(AgentLogEntryView entry) {
+        options.printNext(cli, entry.raw(), () -> LogLine.of(entry));
     }
 
     /** Oldest first. */
-    private static List<Value> entries(RestClient server, String id) {
-        return ResponseFields.list(
-                        server.get(Operation.LIST_AGENT_LOGS, Map.of("id", id), List.of()), "items")
-                .reversed();
+    private static List<AgentLogEntryView> entries(RestClient server, String id) {
+        return server.get(AgentLogListView.LIST_AGENT_LOGS, Map.of("id", id)).items().reversed();
     }
 }

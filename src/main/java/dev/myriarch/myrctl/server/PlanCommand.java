@@ -3,7 +3,6 @@ package dev.myriarch.myrctl.server;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.sync.RepositorySource;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.DiffText;
@@ -21,7 +20,7 @@ import dev.myriarch.myrctl.view.TerminalText;
 import dev.myriarch.platform.domain.IssueCode;
 import dev.myriarch.platform.gen.GitOpsPlanFileDto;
 import dev.myriarch.platform.gen.GitOpsPlanRequestDto;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.GitOpsPlanView;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,27 +98,26 @@ public final class PlanCommand implements Callable<Integer> {
         }
         GitOpsPlanRequestDto asked = request();
         try (RestClient server = options.connect(cli)) {
-            Value plan = send(server, asked);
-            if (runsSamples
-                    && PlanFormatter.isValid(plan)
-                    && plan.at("base") instanceof Value.Text(String base)) {
+            GitOpsPlanView plan = send(server, asked);
+            if (runsSamples && plan.valid() && plan.baseIsPresent()) {
                 plan =
                         declarations.withMeasured(
                                 cli,
                                 plan,
-                                base,
+                                plan.base(),
                                 Optional.ofNullable(folder).orElseGet(cli::repository));
             }
             cli.out()
                     .print(
                             switch (form) {
-                                case "json" -> OutputText.json(PlanSteps.without(plan)) + "\n";
+                                case "json" ->
+                                        OutputText.json(PlanSteps.without(plan.raw())) + "\n";
                                 case "markdown" -> PlanFormatter.markdown(plan, detail(isFull));
                                 default ->
                                         cli.hasPerson()
                                                 ? TerminalText.of(
                                                         cli,
-                                                        plan,
+                                                        plan.raw(),
                                                         PlanFormatter.text(plan, detail(isFull)))
                                                 : PlanFormatter.forScripts(plan, detail(true));
                             });
@@ -134,7 +132,7 @@ public final class PlanCommand implements Callable<Integer> {
                                 + " omit --fail-if-blocking; in the CI of myrctl init, add the label allow-blocking and run it again."
                                 + " If the cause is not your change, rebase, or check whether an earlier commit already waits");
             }
-            return PlanFormatter.isValid(plan) ? 0 : CommandException.NEGATIVE;
+            return plan.valid() ? 0 : CommandException.NEGATIVE;
         }
     }
 
@@ -149,11 +147,11 @@ public final class PlanCommand implements Callable<Integer> {
      * Retries while the server is busy: a replica computes one plan at a time, and a merge queue
      * starts several jobs at once.
      */
-    private static Value send(RestClient server, GitOpsPlanRequestDto asked) {
+    private static GitOpsPlanView send(RestClient server, GitOpsPlanRequestDto asked) {
         long start = System.nanoTime();
         while (true) {
             try {
-                return server.post(Operation.PLAN_GIT_OPS_REVISION, Map.of(), asked.toValue());
+                return server.post(GitOpsPlanView.PLAN_GIT_OPS_REVISION, Map.of(), asked.toValue());
             } catch (RemoteException e) {
                 if (e.status() != TOO_MANY_REQUESTS
                         || System.nanoTime() - start > BUSY_TIMEOUT.toNanos()) {

@@ -1,11 +1,10 @@
 package dev.myriarch.myrctl.server;
 
+import static dev.myriarch.myrctl.cli.OutputText.plain;
+
 import dev.myriarch.lib.base.Plural;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ShortRevision;
-import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.declare.PlanDeclarations;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.report.Markdown;
 import dev.myriarch.myrctl.view.Durations;
 import dev.myriarch.myrctl.view.MaskingText;
@@ -13,6 +12,18 @@ import dev.myriarch.myrctl.view.PlanDiffs;
 import dev.myriarch.myrctl.view.PlanSteps;
 import dev.myriarch.myrctl.view.StageText;
 import dev.myriarch.myrctl.view.StepSummary;
+import dev.myriarch.platform.gen.view.GitOpsIssueView;
+import dev.myriarch.platform.gen.view.GitOpsPlanFleetView;
+import dev.myriarch.platform.gen.view.GitOpsPlanHostVersionView;
+import dev.myriarch.platform.gen.view.GitOpsPlanLossView;
+import dev.myriarch.platform.gen.view.GitOpsPlanPinView;
+import dev.myriarch.platform.gen.view.GitOpsPlanPipelineChangeView;
+import dev.myriarch.platform.gen.view.GitOpsPlanRestartCostView;
+import dev.myriarch.platform.gen.view.GitOpsPlanView;
+import dev.myriarch.platform.gen.view.GitOpsPlanWaveView;
+import dev.myriarch.platform.gen.view.MaskingChangeView;
+import dev.myriarch.platform.gen.view.MoveApprovalView;
+import dev.myriarch.platform.gen.view.NewReferenceView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,27 +39,22 @@ final class PlanFormatter {
 
     private PlanFormatter() {}
 
-    static boolean isValid(Value plan) {
-        return is(plan, "valid");
-    }
-
     /** Whether a valid revision would await a confirmation or an approval. */
-    static boolean isHeld(Value plan) {
-        return !plain(plan, "confirmation").isEmpty()
-                || !ResponseFields.list(plan, "moveApprovals").isEmpty();
+    static boolean isHeld(GitOpsPlanView plan) {
+        return !plain(plan.confirmation()).isEmpty() || !plan.moveApprovals().isEmpty();
     }
 
     /** For a terminal. */
-    static String text(Value plan, PlanDiffs.Detail detail) {
+    static String text(GitOpsPlanView plan, PlanDiffs.Detail detail) {
         return steps(plan, detail).text(whole(detail)) + text(shown(plan, detail), detail, true);
     }
 
     /** As in release 0.6.0: without steps and masking. */
-    static String forScripts(Value plan, PlanDiffs.Detail detail) {
+    static String forScripts(GitOpsPlanView plan, PlanDiffs.Detail detail) {
         return text(plan, detail, false);
     }
 
-    private static StepSummary steps(Value plan, PlanDiffs.Detail detail) {
+    private static StepSummary steps(GitOpsPlanView plan, PlanDiffs.Detail detail) {
         return detail == PlanDiffs.Detail.NONE ? new StepSummary() : PlanSteps.summary(plan);
     }
 
@@ -56,17 +62,19 @@ final class PlanFormatter {
         return detail == PlanDiffs.Detail.FULL ? "" : "myrctl plan --full";
     }
 
-    private static Value shown(Value plan, PlanDiffs.Detail detail) {
-        return detail == PlanDiffs.Detail.FULL ? plan : PlanSteps.folded(plan);
+    private static GitOpsPlanView shown(GitOpsPlanView plan, PlanDiffs.Detail detail) {
+        return detail == PlanDiffs.Detail.FULL
+                ? plan
+                : new GitOpsPlanView(PlanSteps.folded(plan.raw()));
     }
 
-    private static String text(Value plan, PlanDiffs.Detail detail, boolean namesMasking) {
+    private static String text(GitOpsPlanView plan, PlanDiffs.Detail detail, boolean namesMasking) {
         PlanDiffs printer = new PlanDiffs(detail);
         StringBuilder out = new StringBuilder();
         for (String line : warnings(plan, namesMasking)) {
             out.append("! ").append(line).append('\n');
         }
-        for (Value fleet : ResponseFields.list(plan, "fleets")) {
+        for (GitOpsPlanFleetView fleet : plan.fleets()) {
             out.append(title(fleet)).append('\n');
             details(fleet, namesMasking)
                     .forEach(line -> out.append("    ").append(line).append('\n'));
@@ -79,7 +87,7 @@ final class PlanFormatter {
     }
 
     /** A comment for a merge request; the first line lets a bot find and replace its own. */
-    static String markdown(Value plan, PlanDiffs.Detail detail) {
+    static String markdown(GitOpsPlanView plan, PlanDiffs.Detail detail) {
         PlanDiffs printer = new PlanDiffs(detail);
         StringBuilder out = new StringBuilder("<!-- myrctl:plan -->\n### ");
         out.append(Markdown.escaped(sum(plan))).append('\n');
@@ -110,7 +118,7 @@ final class PlanFormatter {
                         PlanDeclarations.blocks(plan, true),
                         Markdown.COMMENT_LIMIT / 6,
                         "declarations"));
-        List<Value> fleets = ResponseFields.list(shown(plan, detail), "fleets");
+        List<GitOpsPlanFleetView> fleets = shown(plan, detail).fleets();
         // Diffs get the room that is left when every fleet is named.
         int room = Markdown.COMMENT_LIMIT - out.length();
         int spare =
@@ -119,7 +127,7 @@ final class PlanFormatter {
                                 .mapToInt(each -> summary(each).length() + LEFT_OUT.length())
                                 .sum();
         List<String> blocks = new ArrayList<>();
-        for (Value fleet : fleets) {
+        for (GitOpsPlanFleetView fleet : fleets) {
             String diffs = printer.markdown(fleet);
             boolean fits = diffs.isEmpty() || diffs.length() <= spare;
             spare -= fits ? diffs.length() : 0;
@@ -140,7 +148,7 @@ final class PlanFormatter {
         return out.toString();
     }
 
-    private static String summary(Value fleet) {
+    private static String summary(GitOpsPlanFleetView fleet) {
         return details(fleet, true).stream()
                 .map(line -> "- " + Markdown.escaped(line) + "\n")
                 .collect(
@@ -148,39 +156,38 @@ final class PlanFormatter {
                                 "", "\n**" + Markdown.escaped(title(fleet)) + "**\n\n", ""));
     }
 
-    private static List<String> warnings(Value plan, boolean namesMasking) {
+    private static List<String> warnings(GitOpsPlanView plan, boolean namesMasking) {
         List<String> lines = new ArrayList<>();
-        for (Value fleet : ResponseFields.list(plan, "fleets")) {
+        for (GitOpsPlanFleetView fleet : plan.fleets()) {
             MaskingText.warnings(masking(fleet, namesMasking))
-                    .forEach(each -> lines.add(plain(fleet, "name") + ": " + each));
+                    .forEach(each -> lines.add(plain(fleet.name()) + ": " + each));
         }
-        ResponseFields.list(plan, "moves").forEach(move -> lines.add(plain(move, "text")));
-        for (Value approval : ResponseFields.list(plan, "moveApprovals")) {
+        plan.moves().forEach(move -> lines.add(plain(move.text())));
+        for (MoveApprovalView approval : plan.moveApprovals()) {
             lines.add(
                     "%s: it would wait until an operator of %s approves it"
-                            .formatted(plain(approval, "text"), plain(approval, "fleet")));
+                            .formatted(plain(approval.text()), plain(approval.fleet())));
         }
-        ResponseFields.list(plan, "losses").forEach(loss -> lines.add(loss(loss)));
-        ResponseFields.list(plan, "fleets").stream()
-                .filter(fleet -> ResponseFields.number(fleet, "atOnce") > 0)
+        plan.losses().forEach(loss -> lines.add(loss(loss)));
+        plan.fleets().stream()
+                .filter(fleet -> fleet.atOnce() > 0)
                 .forEach(fleet -> lines.add(withoutRollout(fleet)));
-        for (Value fleet : ResponseFields.list(plan, "fleets")) {
-            ResponseFields.list(fleet, "newReferences")
-                    .forEach(each -> lines.add(newReference(fleet, each)));
+        for (GitOpsPlanFleetView fleet : plan.fleets()) {
+            fleet.newReferences().forEach(each -> lines.add(newReference(fleet, each)));
         }
-        for (Value pin : ResponseFields.list(plan, "pins")) {
+        for (GitOpsPlanPinView pin : plan.pins()) {
             lines.add(pin(pin));
-            long waiting = ResponseFields.number(pin, "waitingAgents");
+            long waiting = pin.waitingAgents();
             if (waiting > 0) {
                 lines.add(
                         "%s: %s from another fleet would change only when the pin ends"
-                                .formatted(plain(pin, "fleet"), Plural.of(waiting, "agent")));
+                                .formatted(plain(pin.fleet()), Plural.of(waiting, "agent")));
             }
         }
-        ResponseFields.list(plan, "rolloutNotices")
-                .forEach(each -> lines.add(plain(each, "fleet") + ": " + plain(each, "text")));
+        plan.rolloutNotices()
+                .forEach(each -> lines.add(plain(each.fleet()) + ": " + plain(each.text())));
         lines.addAll(PlanDeclarations.warnings(plan));
-        String confirmation = plain(plan, "confirmation");
+        String confirmation = plain(plan.confirmation());
         if (!confirmation.isEmpty()) {
             lines.add(confirmation);
         }
@@ -188,39 +195,31 @@ final class PlanFormatter {
             lines.add("while the revision waits, it blocks the commits of all teams");
         }
         withoutSoak(plan).ifPresent(lines::add);
-        List<Value> removed = ResponseFields.list(plan, "removed");
-        if (!removed.isEmpty()) {
-            lines.add(
-                    "deleted: "
-                            + removed.stream()
-                                    .map(OutputText::shown)
-                                    .collect(Collectors.joining(", ")));
+        if (!plan.removed().isEmpty()) {
+            lines.add("deleted: " + plain(String.join(", ", plan.removed())));
         }
-        for (Value issue : ResponseFields.list(plan, "issues")) {
-            if (plain(issue, "severity").equals("info")) {
+        for (GitOpsIssueView issue : plan.issues()) {
+            if (plain(issue.severity()).equals("info")) {
                 // A note would head every merge request as a warning; validate shows it.
                 continue;
             }
-            long line = ResponseFields.number(issue, "line");
             lines.add(
                     "%s: %s%s: %s"
                             .formatted(
-                                    plain(issue, "severity"),
-                                    plain(issue, "file"),
-                                    line > 0 ? ":" + line : "",
-                                    plain(issue, "message")));
+                                    plain(issue.severity()),
+                                    plain(issue.file()),
+                                    issue.line() > 0 ? ":" + issue.line() : "",
+                                    plain(issue.message())));
         }
         return lines;
     }
 
     /** For the fleets that have {@code rollout.after}, but need no proof of this change. */
-    private static Optional<String> withoutSoak(Value plan) {
+    private static Optional<String> withoutSoak(GitOpsPlanView plan) {
         List<String> fleets =
-                ResponseFields.list(plan, "stages").stream()
-                        .filter(stage ->
-                                !plain(stage, "soak").isEmpty()
-                                        && ResponseFields.list(stage, "after").isEmpty())
-                        .map(stage -> plain(stage, "fleet"))
+                plan.stages().stream()
+                        .filter(stage -> !plain(stage.soak()).isEmpty() && stage.after().isEmpty())
+                        .map(stage -> plain(stage.fleet()))
                         .toList();
         if (fleets.isEmpty()) {
             return Optional.empty();
@@ -231,41 +230,40 @@ final class PlanFormatter {
                         .formatted(String.join(", ", fleets)));
     }
 
-    private static List<String> hostVersions(Value plan) {
+    private static List<String> hostVersions(GitOpsPlanView plan) {
         List<String> lines = new ArrayList<>();
-        for (Value change : ResponseFields.list(plan, "hostVersions")) {
-            String from = plain(change, "from");
+        for (GitOpsPlanHostVersionView change : plan.hostVersions()) {
+            String from = plain(change.from());
             lines.add(
                     "%s: %s %s%s, in waves on the hosts that allow it"
                             .formatted(
-                                    plain(change, "fleet"),
-                                    plain(change, "program"),
+                                    plain(change.fleet()),
+                                    plain(change.program()),
                                     from.isEmpty() ? "" : from + " to ",
-                                    plain(change, "to")));
+                                    plain(change.to())));
         }
         return lines;
     }
 
-    private static List<String> stages(Value plan) {
-        return StageText.planned(ResponseFields.list(plan, "stages"));
+    private static List<String> stages(GitOpsPlanView plan) {
+        return StageText.planned(plan.stages());
     }
 
-    private static String pin(Value pin) {
-        String fleet = plain(pin, "fleet");
-        String revision = ShortRevision.withLabel(plain(pin, "revision"), plain(pin, "label"));
-        if (is(pin, "ends")) {
+    private static String pin(GitOpsPlanPinView pin) {
+        String fleet = plain(pin.fleet());
+        String revision = ShortRevision.withLabel(plain(pin.revision()), plain(pin.label()));
+        if (pin.ends()) {
             return "%s is pinned to %s; this revision ends the pin".formatted(fleet, revision);
         }
-        List<String> remaining = pin.at("remaining").textsOrEmpty();
         String settings =
-                remaining.isEmpty()
+                pin.remaining().isEmpty()
                         ? ""
                         : ": this revision still has the reverted "
-                                + OutputText.plain(String.join(", ", remaining));
-        if (!is(pin, "appliesAgain")) {
+                                + plain(String.join(", ", pin.remaining()));
+        if (!pin.appliesAgain()) {
             return "%s is pinned to %s and stays pinned%s".formatted(fleet, revision, settings);
         }
-        String commit = plain(pin, "undoneCommit");
+        String commit = plain(pin.undoneCommit());
         return ("%s would be pinned to %s again, so that its hosts do not get what an operator undid%s%s;"
                         + " the fleet then gets no new configuration until you revert or correct that in Git, or unpin the fleet")
                 .formatted(
@@ -277,66 +275,58 @@ final class PlanFormatter {
                         settings);
     }
 
-    private static String withoutRollout(Value fleet) {
-        long agents = ResponseFields.number(fleet, "atOnce");
+    private static String withoutRollout(GitOpsPlanFleetView fleet) {
+        long agents = fleet.atOnce();
         return ("%d %s of %s would change without a rollout; with \"joining: waves\" in the fleet's"
                         + " RolloutPolicy, agents that enter it go through its waves")
-                .formatted(agents, agents == 1 ? "agent" : "agents", plain(fleet, "name"));
+                .formatted(agents, agents == 1 ? "agent" : "agents", plain(fleet.name()));
     }
 
-    private static String newReference(Value fleet, Value reference) {
+    private static String newReference(GitOpsPlanFleetView fleet, NewReferenceView reference) {
         String advice =
-                switch (plain(reference, "hostSecret")) {
+                switch (plain(reference.hostSecret())) {
                     case "granted" ->
                             "the configuration waits on each host until it has this host secret; a host that comes from another fleet needs \"myrctl agent credential HOST --fleet %s\""
-                                    .formatted(plain(fleet, "name"));
+                                    .formatted(plain(fleet.name()));
                     case "not_granted" ->
                             "the fleet does not get this host secret, so its collectors would not start: add it to the server's hosts.secrets first";
                     default -> "provide it before the rollout";
                 };
         return "%s is newly needed on the hosts of %s of %s; %s"
                 .formatted(
-                        plain(reference, "reference"),
-                        agents(reference),
-                        plain(fleet, "name"),
+                        plain(reference.reference()),
+                        agents(reference.agents()),
+                        plain(fleet.name()),
                         advice);
     }
 
-    private static String loss(Value loss) {
-        String fleet = plain(loss, "fleet");
+    private static String loss(GitOpsPlanLossView loss) {
+        String fleet = plain(loss.fleet());
         return "%s%s %s: %s (%s)"
                 .formatted(
-                        agents(loss),
+                        agents(loss.agents()),
                         fleet.isEmpty() ? "" : " of " + fleet,
-                        ResponseFields.number(loss, "agents") == 1
-                                ? "keeps its configuration"
-                                : "keep their configuration",
-                        plain(loss, "reason"),
-                        ResponseFields.list(loss, "examples").stream()
-                                .map(OutputText::shown)
-                                .collect(Collectors.joining(", ")));
+                        loss.agents() == 1 ? "keeps its configuration" : "keep their configuration",
+                        plain(loss.reason()),
+                        plain(String.join(", ", loss.examples())));
     }
 
-    private static String title(Value fleet) {
+    private static String title(GitOpsPlanFleetView fleet) {
         return "%s: %d of %s"
-                .formatted(
-                        plain(fleet, "name"),
-                        ResponseFields.number(fleet, "changed"),
-                        agents(fleet));
+                .formatted(plain(fleet.name()), fleet.changed(), agents(fleet.agents()));
     }
 
-    private static List<String> details(Value fleet, boolean namesMasking) {
+    private static List<String> details(GitOpsPlanFleetView fleet, boolean namesMasking) {
         List<String> lines = new ArrayList<>();
-        long atOnce = ResponseFields.number(fleet, "atOnce");
-        if (atOnce > 0) {
-            lines.add("at once: " + atOnce);
+        if (fleet.atOnce() > 0) {
+            lines.add("at once: " + fleet.atOnce());
         }
-        List<Value> waves = ResponseFields.list(fleet, "rollout.waves");
+        List<GitOpsPlanWaveView> waves = fleet.rollout().waves();
         if (!waves.isEmpty()) {
             lines.add(
                     "waves of the policy %s: %s"
                             .formatted(
-                                    plain(fleet, "rollout.policy"),
+                                    plain(fleet.rollout().policy()),
                                     waves.stream()
                                             .map(PlanFormatter::wave)
                                             .collect(Collectors.joining(", "))));
@@ -344,26 +334,26 @@ final class PlanFormatter {
                     "%s: %s"
                             .formatted(
                                     end(
-                                            plain(fleet, "rollout.estimate.earliestEnd"),
-                                            plain(fleet, "rollout.estimate.latestEnd")),
-                                    plain(fleet, "rollout.estimate.because")));
+                                            plain(fleet.rollout().estimate().earliestEnd()),
+                                            plain(fleet.rollout().estimate().latestEnd())),
+                                    plain(fleet.rollout().estimate().because())));
         }
-        String replaces = plain(fleet, "rollout.replaces");
-        String follows = plain(fleet, "rollout.follows");
+        String replaces = plain(fleet.rollout().replaces());
+        String follows = plain(fleet.rollout().follows());
         if (!replaces.isEmpty()) {
             lines.add("ends the rollout " + replaces);
         }
         if (!follows.isEmpty()) {
             lines.add("starts after the rollout " + follows);
         }
-        String version = plain(fleet, "version.to");
+        String version = plain(fleet.version().to());
         if (!version.isEmpty()) {
             lines.add(
                     "version %s for %d, by %s"
                             .formatted(
                                     version,
-                                    ResponseFields.number(fleet, "version.agents"),
-                                    plain(fleet, "version.executor")));
+                                    fleet.version().agents(),
+                                    plain(fleet.version().executor())));
         }
         lines.addAll(MaskingText.gains(masking(fleet, namesMasking)));
         lines.addAll(pipelineChanges(fleet));
@@ -371,41 +361,42 @@ final class PlanFormatter {
         return lines;
     }
 
-    private static Value masking(Value fleet, boolean isNamed) {
-        return isNamed ? fleet.at("pipelines").at("masking") : Value.ofNull();
+    private static List<MaskingChangeView> masking(GitOpsPlanFleetView fleet, boolean isNamed) {
+        return isNamed ? fleet.pipelines().masking() : List.of();
     }
 
     /** Files that are sent again are among the restart costs. */
-    private static List<String> pipelineChanges(Value fleet) {
+    private static List<String> pipelineChanges(GitOpsPlanFleetView fleet) {
         List<String> lines = new ArrayList<>();
-        for (Value change : ResponseFields.list(fleet, "pipelines.changes")) {
-            if (!plain(change, "kind").equals("sent_again")) {
+        for (GitOpsPlanPipelineChangeView change : fleet.pipelines().changes()) {
+            if (!plain(change.kind()).equals("sent_again")) {
                 lines.add(
-                        "pipelines of %s: %s".formatted(agents(change), plain(change, "message")));
+                        "pipelines of %s: %s"
+                                .formatted(agents(change.agents()), plain(change.message())));
             }
         }
-        long omitted = ResponseFields.number(fleet, "pipelines.omittedChanges");
+        long omitted = fleet.pipelines().omittedChanges();
         if (omitted > 0) {
             lines.add("and " + Plural.of(omitted, "more pipeline change"));
         }
-        long unchecked = ResponseFields.number(fleet, "pipelines.uncheckedAgents");
+        long unchecked = fleet.pipelines().uncheckedAgents();
         if (unchecked > 0) {
-            lines.add("pipelines were not compared for " + Plural.of(unchecked, "agent"));
+            lines.add("pipelines were not compared for " + agents(unchecked));
         }
         return lines;
     }
 
-    private static List<String> restartCosts(Value fleet) {
+    private static List<String> restartCosts(GitOpsPlanFleetView fleet) {
         List<String> lines = new ArrayList<>();
-        for (Value cost : ResponseFields.list(fleet, "restart.costs")) {
-            lines.add("restart of %s: %s".formatted(agents(cost), plain(cost, "message")));
+        for (GitOpsPlanRestartCostView cost : fleet.restart().costs()) {
+            lines.add("restart of %s: %s".formatted(agents(cost.agents()), plain(cost.message())));
         }
-        long omitted = ResponseFields.number(fleet, "restart.omittedCosts");
+        long omitted = fleet.restart().omittedCosts();
         if (omitted > 0) {
             lines.add("and " + Plural.of(omitted, "more restart cost"));
         }
-        long restarts = ResponseFields.number(fleet, "restart.agents");
-        long checked = ResponseFields.number(fleet, "restart.checked");
+        long restarts = fleet.restart().agents();
+        long checked = fleet.restart().checked();
         if (checked < restarts) {
             lines.add(
                     "restart costs were checked for %d of %d agents".formatted(checked, restarts));
@@ -424,34 +415,24 @@ final class PlanFormatter {
                                 Durations.roundedUntil(earliest), Durations.roundedUntil(latest));
     }
 
-    private static String wave(Value wave) {
-        long offline = ResponseFields.number(wave, "offline");
+    private static String wave(GitOpsPlanWaveView wave) {
         return "%s %d%s%s"
                 .formatted(
-                        plain(wave, "name"),
-                        ResponseFields.number(wave, "agents"),
-                        offline > 0 ? " (%d offline)".formatted(offline) : "",
-                        is(wave, "requireApproval") ? " after an approval" : "");
+                        plain(wave.name()),
+                        wave.agents(),
+                        wave.offline() > 0 ? " (%d offline)".formatted(wave.offline()) : "",
+                        wave.requireApproval() ? " after an approval" : "");
     }
 
-    private static String sum(Value plan) {
-        String name = ShortRevision.of(plain(plan, "revision"));
-        return isValid(plan)
+    private static String sum(GitOpsPlanView plan) {
+        String name = ShortRevision.of(plain(plan.revision()));
+        return plan.valid()
                 ? "revision %s changes %d of %s"
-                        .formatted(name, ResponseFields.number(plan, "changed"), agents(plan))
+                        .formatted(name, plan.changed(), agents(plan.agents()))
                 : "revision %s is not valid and would not be applied".formatted(name);
     }
 
-    private static String agents(Value value) {
-        long agents = ResponseFields.number(value, "agents");
-        return agents + (agents == 1 ? " agent" : " agents");
-    }
-
-    private static String plain(Value value, String path) {
-        return OutputText.plain(ResponseFields.text(value, path));
-    }
-
-    private static boolean is(Value value, String path) {
-        return ResponseFields.at(value, path).equals(Optional.of(Value.of(true)));
+    private static String agents(long count) {
+        return Plural.of(count, "agent");
     }
 }

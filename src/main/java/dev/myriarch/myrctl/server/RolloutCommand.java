@@ -1,5 +1,7 @@
 package dev.myriarch.myrctl.server;
 
+import static dev.myriarch.myrctl.cli.OutputText.plain;
+
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.output.ShellWords;
@@ -8,14 +10,14 @@ import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FormatOption;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
-import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.recovery.PlanRequests;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import dev.myriarch.myrctl.remote.RolloutPages;
 import dev.myriarch.myrctl.view.RolloutVerdict;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.AnalysisFindingView;
+import dev.myriarch.platform.gen.view.RolloutView;
+import dev.myriarch.platform.gen.view.SignedStatementView;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +61,7 @@ public final class RolloutCommand {
         return options.run(
                 cli,
                 server -> RolloutPages.get(server, query),
-                page -> ResourceTable.ROLLOUTS.table(ResponseFields.list(page, "items"), false));
+                page -> ResourceTable.ROLLOUTS.table(ResourceClient.items(page.raw()), false));
     }
 
     @Command(
@@ -90,21 +92,22 @@ public final class RolloutCommand {
                     found -> verdicts.news(found) + VerdictTracker.line(found));
         }
         try (RestClient server = options.connect(cli)) {
-            String id = ResponseFields.text(RolloutResolver.find(server, rollout), "id");
+            String id = RolloutResolver.find(server, rollout).id();
             String[] last = {""};
             String status =
                     new RolloutWatch(duration(timeout))
                             .until(
                                     "the rollout has not ended",
                                     () -> {
-                                        Value current = RolloutResolver.find(server, id);
+                                        RolloutView current = RolloutResolver.find(server, id);
                                         String verdict = verdicts.news(current);
                                         String line = VerdictTracker.line(current);
                                         if (!verdict.isEmpty() || !line.equals(last[0])) {
-                                            options.printNext(cli, current, _ -> verdict + line);
+                                            options.printNext(
+                                                    cli, current.raw(), () -> verdict + line);
                                             last[0] = line;
                                         }
-                                        return Optional.of(ResponseFields.text(current, "status"))
+                                        return Optional.of(current.status())
                                                 .filter(RolloutWatch.OVER::contains);
                                     });
             return status.equals("completed") ? 0 : CommandException.NEGATIVE;
@@ -130,14 +133,10 @@ public final class RolloutCommand {
             @Parameters(paramLabel = "ROLLOUT", description = RolloutResolver.HELP) String rollout,
             @Mixin ServerOptions options) {
         try (RestClient server = options.connect(cli)) {
-            String id = ResponseFields.text(RolloutResolver.find(server, rollout), "id");
-            cli.out()
-                    .println(
-                            Json.write(
-                                    server.get(
-                                            Operation.GET_ROLLOUT_EVIDENCE,
-                                            Map.of("id", id),
-                                            List.of())));
+            String id = RolloutResolver.find(server, rollout).id();
+            SignedStatementView signed =
+                    server.get(SignedStatementView.GET_ROLLOUT_EVIDENCE, Map.of("id", id));
+            cli.out().println(Json.write(signed.raw()));
             return 0;
         }
     }
@@ -148,30 +147,30 @@ public final class RolloutCommand {
         return control.run(
                 cli,
                 "approve",
-                Operation.APPROVE_ROLLOUT_WAVE,
-                shown -> Map.of("wave", Value.of(ResponseFields.number(shown, "currentWave"))));
+                RolloutView.APPROVE_ROLLOUT_WAVE,
+                shown -> Map.of("wave", Value.of(shown.currentWave())));
     }
 
     @Command(name = "pause", description = "Pauses a rollout. Agents in progress finish.")
     int pause(@Mixin RolloutControlOptions control) {
-        return control.run(cli, "pause", Operation.PAUSE_ROLLOUT, _ -> Map.of());
+        return control.run(cli, "pause", RolloutView.PAUSE_ROLLOUT, _ -> Map.of());
     }
 
     @Command(name = "resume", description = "Resumes a paused rollout.")
     int resume(@Mixin RolloutControlOptions control) {
-        return control.run(cli, "resume", Operation.RESUME_ROLLOUT, _ -> Map.of());
+        return control.run(cli, "resume", RolloutView.RESUME_ROLLOUT, _ -> Map.of());
     }
 
     @Command(name = "abort", description = "Stops a rollout. Agents keep what they run.")
     int abort(@Mixin RolloutControlOptions control) {
-        return control.run(cli, "abort", Operation.ABORT_ROLLOUT, _ -> Map.of());
+        return control.run(cli, "abort", RolloutView.ABORT_ROLLOUT, _ -> Map.of());
     }
 
     @Command(
             name = "retry",
             description = "Retries the agents that failed, and resumes a paused rollout.")
     int retry(@Mixin RolloutControlOptions control) {
-        return control.run(cli, "retry", Operation.RETRY_FAILED_ROLLOUT_TARGETS, _ -> Map.of());
+        return control.run(cli, "retry", RolloutView.RETRY_FAILED_ROLLOUT_TARGETS, _ -> Map.of());
     }
 
     @Command(name = "rollback", description = "Rolls back every agent that a rollout has changed.")
@@ -186,7 +185,7 @@ public final class RolloutCommand {
             description = "Accepts every open finding about a lower data volume.")
     int acceptVolumeDrop(@Mixin RolloutControlOptions control) {
         return control.run(
-                cli, "accept-volume-drop", Operation.ACCEPT_ROLLOUT_VOLUME_DROP, _ -> Map.of());
+                cli, "accept-volume-drop", RolloutView.ACCEPT_ROLLOUT_VOLUME_DROP, _ -> Map.of());
     }
 
     @Command(
@@ -204,41 +203,37 @@ public final class RolloutCommand {
                 "accept-finding",
                 shown ->
                         "accept \"%s\" in %s"
-                                .formatted(
-                                        acceptable(shown, finding),
-                                        OutputText.plain(ResponseFields.text(shown, "fleetName"))),
-                Operation.ACCEPT_ROLLOUT_FINDING,
+                                .formatted(acceptable(shown, finding), plain(shown.fleetName())),
+                RolloutView.ACCEPT_ROLLOUT_FINDING,
                 _ -> Map.of("finding", Value.of(finding)),
                 after ->
                         "Accepted finding %s\n%s%s"
                                 .formatted(
-                                        OutputText.plain(finding),
+                                        plain(finding),
                                         new VerdictTracker(cli).news(after),
                                         VerdictTracker.line(after)));
     }
 
     /** The text of the open finding with this ID; an error that lists the open ones otherwise. */
-    private static String acceptable(Value rollout, String id) {
-        List<Value> open = new RolloutVerdict(rollout).open();
+    private static String acceptable(RolloutView rollout, String id) {
+        List<AnalysisFindingView> open = new RolloutVerdict(rollout).open();
         StringBuilder choices = new StringBuilder();
-        for (Value finding : open) {
-            if (ResponseFields.text(finding, "severity").equals("pause")) {
-                String each = ResponseFields.text(finding, "id");
-                String text = OutputText.plain(ResponseFields.text(finding, "text"));
+        for (AnalysisFindingView finding : open) {
+            if (finding.severity().equals("pause")) {
+                String each = finding.id();
+                String text = plain(finding.text());
                 if (each.equals(id)) {
                     return text;
                 }
-                choices.append(
-                        "\n  %s  # %s".formatted(OutputText.plain(ShellWords.quote(each)), text));
+                choices.append("\n  %s  # %s".formatted(plain(ShellWords.quote(each)), text));
             }
         }
-        boolean isKnown =
-                open.stream().anyMatch(each -> ResponseFields.text(each, "id").equals(id));
+        boolean isKnown = open.stream().anyMatch(each -> each.id().equals(id));
         throw CommandException.negative(
                 (isKnown
                                         ? "\"%s\" is a failure or a regression, which cannot be accepted"
                                         : "no open finding has the ID \"%s\"")
-                                .formatted(OutputText.plain(id))
+                                .formatted(plain(id))
                         + (choices.isEmpty()
                                 ? "; the rollout has no finding to accept"
                                 : "; these can be accepted:" + choices));
@@ -247,7 +242,7 @@ public final class RolloutCommand {
     @Command(name = "override-freeze", description = "Lets a rollout continue during a freeze.")
     int overrideFreeze(@Mixin RolloutControlOptions control) {
         return control.run(
-                cli, "override-freeze", Operation.OVERRIDE_ROLLOUT_FREEZE, _ -> Map.of());
+                cli, "override-freeze", RolloutView.OVERRIDE_ROLLOUT_FREEZE, _ -> Map.of());
     }
 
     @Command(
@@ -255,7 +250,7 @@ public final class RolloutCommand {
             description = "Lets a rollout continue despite queued data or an edited exporter.")
     int overrideBacklog(@Mixin RolloutControlOptions control) {
         return control.run(
-                cli, "override-backlog", Operation.OVERRIDE_ROLLOUT_BACKLOG, _ -> Map.of());
+                cli, "override-backlog", RolloutView.OVERRIDE_ROLLOUT_BACKLOG, _ -> Map.of());
     }
 
     @Command(

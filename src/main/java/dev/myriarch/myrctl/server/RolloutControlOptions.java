@@ -8,10 +8,11 @@ import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.recovery.ActionPlanText;
 import dev.myriarch.myrctl.recovery.PlanRequests;
 import dev.myriarch.myrctl.remote.RemoteException;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.RolloutVerdict;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.ActionPlanView;
+import dev.myriarch.platform.gen.view.Call;
+import dev.myriarch.platform.gen.view.RolloutView;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -47,8 +48,8 @@ final class RolloutControlOptions {
     int run(
             CliContext cli,
             String verb,
-            Operation operation,
-            Function<Value, Map<String, Value>> fields) {
+            Call<RolloutView> operation,
+            Function<RolloutView, Map<String, Value>> fields) {
         return run(
                 cli,
                 verb,
@@ -62,14 +63,14 @@ final class RolloutControlOptions {
     int run(
             CliContext cli,
             String verb,
-            Function<Value, String> prompt,
-            Operation operation,
-            Function<Value, Map<String, Value>> fields,
-            Function<Value, String> output) {
+            Function<RolloutView, String> prompt,
+            Call<RolloutView> operation,
+            Function<RolloutView, Map<String, Value>> fields,
+            Function<RolloutView, String> output) {
         return options.run(
                 cli,
                 server -> {
-                    Value before = RolloutResolver.toControl(server, rollout);
+                    RolloutView before = RolloutResolver.toControl(server, rollout);
                     confirmation.ask(cli, prompt.apply(before));
                     return send(server, verb, operation, before, fields.apply(before));
                 },
@@ -79,19 +80,18 @@ final class RolloutControlOptions {
     /** Shows what the rollback takes back, before the prompt and with the new status. */
     int rollBack(CliContext cli, boolean isDryRun) {
         try (RestClient server = options.connect(cli)) {
-            Value before = RolloutResolver.toControl(server, rollout);
-            Supplier<Value> request =
+            RolloutView before = RolloutResolver.toControl(server, rollout);
+            Supplier<ActionPlanView> request =
                     () ->
                             server.get(
-                                    Operation.GET_ROLLOUT_ROLLBACK_PLAN,
-                                    Map.of("id", ResponseFields.text(before, "id")),
-                                    List.of());
+                                    ActionPlanView.GET_ROLLOUT_ROLLBACK_PLAN,
+                                    Map.of("id", before.id()));
             if (isDryRun) {
-                Value plan = request.get();
-                PlanRequests.requireAccepted(plan);
-                options.printPlan(cli, plan, ActionPlanText::of);
+                ActionPlanView plan = request.get();
+                PlanRequests.requireAccepted(plan.refusal());
+                options.printPlan(cli, plan, ActionPlanView::new, ActionPlanText::of);
             } else {
-                Value plan = PlanRequests.show(cli, request);
+                ActionPlanView plan = PlanRequests.show(cli, request);
                 confirmation.ask(
                         cli,
                         "rollback "
@@ -99,21 +99,21 @@ final class RolloutControlOptions {
                                 + ActionPlanText.despiteLostMasking(List.of(plan)));
                 options.print(
                         cli,
-                        send(server, "rollback", Operation.ROLLBACK_ROLLOUT, before, Map.of()),
+                        send(server, "rollback", RolloutView.ROLLBACK_ROLLOUT, before, Map.of()),
                         after ->
                                 RolloutWatch.line(after)
                                         + "\n"
-                                        + ActionPlanText.line(plan, "summary"));
+                                        + ActionPlanText.line(plan.summary()));
             }
             return 0;
         }
     }
 
-    private Value send(
+    private RolloutView send(
             RestClient server,
             String verb,
-            Operation operation,
-            Value before,
+            Call<RolloutView> operation,
+            RolloutView before,
             Map<String, Value> fields) {
         Map<String, Value> body = reason.body();
         if (expectedStatus != null) {
@@ -121,10 +121,7 @@ final class RolloutControlOptions {
         }
         body.putAll(fields);
         try {
-            return server.post(
-                    operation,
-                    Map.of("id", ResponseFields.text(before, "id")),
-                    new Value.Mapping(body));
+            return server.post(operation, Map.of("id", before.id()), body);
         } catch (RemoteException e) {
             throw e.kind() == RemoteException.Kind.REFUSED
                     ? rejection(verb, String.valueOf(e.getMessage()), current(server, before))
@@ -133,19 +130,16 @@ final class RolloutControlOptions {
     }
 
     /** Findings can change during the prompt. If it cannot be read again, none are printed. */
-    private static Value current(RestClient server, Value before) {
+    private static RolloutView current(RestClient server, RolloutView before) {
         try {
-            return server.get(
-                    Operation.GET_ROLLOUT,
-                    Map.of("id", ResponseFields.text(before, "id")),
-                    List.of());
+            return server.get(RolloutView.GET_ROLLOUT, Map.of("id", before.id()));
         } catch (RemoteException _) {
-            return new Value.Mapping(Map.of());
+            return new RolloutView(Value.ofNull());
         }
     }
 
     /** The server's reason, then the open findings with the commands that answer them. */
-    private static CommandException rejection(String verb, String reason, Value rollout) {
+    private static CommandException rejection(String verb, String reason, RolloutView rollout) {
         RolloutVerdict verdict = new RolloutVerdict(rollout);
         return CommandException.negative(
                 "%s was rejected: %s%s"

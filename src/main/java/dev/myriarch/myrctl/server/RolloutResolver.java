@@ -1,14 +1,13 @@
 package dev.myriarch.myrctl.server;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CommandException;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import dev.myriarch.myrctl.remote.RolloutPages;
 import dev.myriarch.myrctl.view.RolloutDescription;
 import dev.myriarch.myrctl.view.ShortId;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.RolloutSummaryView;
+import dev.myriarch.platform.gen.view.RolloutView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +24,9 @@ final class RolloutResolver {
     private RolloutResolver() {}
 
     /** A rollout by its ID, the latest one of a fleet, or one by its short ID. */
-    static Value find(RestClient server, String name) {
+    static RolloutView find(RestClient server, String name) {
         if (ShortId.isFull(name)) {
-            return server.get(Operation.GET_ROLLOUT, Map.of("id", name), List.of());
+            return server.get(RolloutView.GET_ROLLOUT, Map.of("id", name));
         }
         return newest(server, name)
                 .or(() -> byShortId(server, name))
@@ -40,15 +39,14 @@ final class RolloutResolver {
                                                 .formatted(name)));
     }
 
-    private static Optional<Value> byShortId(RestClient server, String given) {
+    private static Optional<RolloutView> byShortId(RestClient server, String given) {
         if (!ShortId.isAbbreviation(given)) {
             return Optional.empty();
         }
-        List<Value> matches =
+        List<RolloutSummaryView> matches =
                 new ResourceClient(server, ResourceTable.ROLLOUTS)
-                        .list(List.of(), MAX_SEARCHED).items().stream()
-                                .filter(each ->
-                                        ShortId.abbreviates(given, ResponseFields.text(each, "id")))
+                        .list(List.of(), MAX_SEARCHED).as(RolloutSummaryView::new).stream()
+                                .filter(each -> ShortId.abbreviates(given, each.id()))
                                 .toList();
         if (matches.size() > 1) {
             throw CommandException.trouble(
@@ -61,17 +59,15 @@ final class RolloutResolver {
                                             .map(RolloutResolver::distinctly)
                                             .collect(Collectors.joining(", "))));
         }
-        return matches.stream()
-                .findFirst()
-                .map(item -> find(server, ResponseFields.text(item, "id")));
+        return matches.stream().findFirst().map(item -> find(server, item.id()));
     }
 
     /**
      * The rollout that an action is meant for: the one of the fleet that is not over. There can be
      * one of each kind; an action must not reach the wrong one.
      */
-    static Value toControl(RestClient server, String name) {
-        List<Value> live =
+    static RolloutView toControl(RestClient server, String name) {
+        List<RolloutSummaryView> live =
                 ShortId.isFull(name)
                         ? List.of()
                         : listed(server, name, new Parameter("active", "true"));
@@ -85,27 +81,25 @@ final class RolloutResolver {
                                             .map(RolloutResolver::distinctly)
                                             .collect(Collectors.joining(", "))));
         }
-        return find(server, live.isEmpty() ? name : ResponseFields.text(live.getFirst(), "id"));
+        return find(server, live.isEmpty() ? name : live.getFirst().id());
     }
 
-    private static String distinctly(Value rollout) {
+    private static String distinctly(RolloutSummaryView rollout) {
         return "%s (%s, %s)"
-                .formatted(
-                        ResponseFields.text(rollout, "id"),
-                        RolloutDescription.kind(rollout),
-                        ResponseFields.text(rollout, "status"));
+                .formatted(rollout.id(), RolloutDescription.kind(rollout), rollout.status());
     }
 
-    static Optional<Value> newest(RestClient server, String fleet, Parameter... filters) {
+    static Optional<RolloutView> newest(RestClient server, String fleet, Parameter... filters) {
         return listed(server, fleet, filters).stream()
                 .findFirst()
-                .map(item -> find(server, ResponseFields.text(item, "id")));
+                .map(item -> find(server, item.id()));
     }
 
-    private static List<Value> listed(RestClient server, String fleet, Parameter... filters) {
+    private static List<RolloutSummaryView> listed(
+            RestClient server, String fleet, Parameter... filters) {
         List<Parameter> query = new ArrayList<>(List.of(filters));
         query.add(new Parameter("fleet", fleet));
         query.add(new Parameter("limit", "10"));
-        return ResponseFields.list(RolloutPages.get(server, query), "items");
+        return RolloutPages.get(server, query).items();
     }
 }

@@ -1,11 +1,11 @@
 package dev.myriarch.myrctl.server;
 
 import dev.myriarch.lib.base.Plural;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RemoteException;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.RolloutView;
+import dev.myriarch.platform.gen.view.RolloutWaveView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -69,46 +69,41 @@ public final class RolloutWatch {
     }
 
     /** Where a rollout stands, in one line. */
-    static String line(Value rollout) {
-        List<Value> waves = ResponseFields.list(rollout, "waves");
-        String status = ResponseFields.text(rollout, "status");
+    static String line(RolloutView rollout) {
+        List<RolloutWaveView> waves = rollout.waves();
+        String status = rollout.status();
         // A completed rollout has passed all waves, but currentWave omits empty ones at the end.
         int current =
                 status.equals("completed") && !waves.isEmpty()
                         ? waves.size() - 1
-                        : (int) ResponseFields.number(rollout, "currentWave");
+                        : (int) rollout.currentWave();
         String wave =
                 current < waves.size()
                         ? "wave %s (%d of %d)"
-                                .formatted(
-                                        ResponseFields.text(waves.get(current), "name"),
-                                        current + 1,
-                                        waves.size())
+                                .formatted(waves.get(current).name(), current + 1, waves.size())
                         : "";
-        String waiting = ResponseFields.text(rollout, "waiting.text");
+        String waiting = rollout.waiting().text();
         boolean isBack = status.equals("rolling_back") || status.equals("rolled_back");
         // A server of an older version sends no "failures".
-        long failed =
-                Math.max(
-                        ResponseFields.number(rollout, "counts.failed"),
-                        ResponseFields.number(rollout, "failures.agents"));
-        String error = ResponseFields.text(rollout, "failures.mostCommonError");
+        long failed = Math.max(rollout.counts().failed(), rollout.failures().agents());
+        String error = rollout.failures().mostCommonError();
         String references =
-                ResponseFields.list(rollout, "newReferences").stream()
-                        .map(each -> ResponseFields.text(each, "reference"))
+                rollout.newReferences().stream()
+                        .map(each -> each.reference())
                         .collect(Collectors.joining(", "));
         return OutputText.plain(
                 "%s: %s, %s, %d of %s %s, %d failed, %d skipped%s%s%s"
                         .formatted(
-                                ResponseFields.text(rollout, "fleetName"),
+                                rollout.fleetName(),
                                 status,
                                 wave,
-                                ResponseFields.number(
-                                        rollout, isBack ? "counts.rolledBack" : "counts.succeeded"),
-                                Plural.of(ResponseFields.number(rollout, "counts.total"), "agent"),
+                                isBack
+                                        ? rollout.counts().rolledBack()
+                                        : rollout.counts().succeeded(),
+                                Plural.of(rollout.counts().total(), "agent"),
                                 isBack ? "rolled back" : "done",
                                 failed,
-                                ResponseFields.number(rollout, "counts.skipped"),
+                                rollout.counts().skipped(),
                                 waiting.isEmpty() || waiting.equals(status) ? "" : "; " + waiting,
                                 error.isEmpty() ? "" : "; most common error: " + error,
                                 references.isEmpty()

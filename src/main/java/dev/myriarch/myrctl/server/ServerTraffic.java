@@ -5,8 +5,7 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.pipeline.FleetTraffic;
 import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.RestClient;
-import dev.myriarch.platform.gen.Operation;
-import java.util.List;
+import dev.myriarch.platform.gen.view.FleetFlowView;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
 
@@ -29,7 +28,7 @@ public final class ServerTraffic implements FleetTraffic.Source {
     public FleetTraffic of(String fleet) {
         try (RestClient client = connect()) {
             return new FleetTraffic.Reported(
-                    client.get(Operation.GET_FLEET_FLOW, Map.of("name", fleet), List.of()));
+                    client.get(FleetFlowView.GET_FLEET_FLOW, Map.of("name", fleet)));
         } catch (CommandException | RemoteException e) {
             return new FleetTraffic.Unknown(String.valueOf(e.getMessage()));
         }

@@ -1,15 +1,20 @@
 package dev.myriarch.myrctl.server;
 
+import static dev.myriarch.myrctl.cli.OutputText.plain;
+
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
-import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RemoteException;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.CreatedApiTokenView;
+import dev.myriarch.platform.gen.view.EnrollmentTokenListView;
+import dev.myriarch.platform.gen.view.EnrollmentTokenView;
+import dev.myriarch.platform.gen.view.FleetSummaryListView;
+import dev.myriarch.platform.gen.view.TokenRevocationView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,10 +52,11 @@ public final class TokenCommand {
             @Option(names = "--enrollment", description = ENROLLMENT) boolean enrollment,
             @Mixin ActionOptions options) {
         ResourceTable table = table(enrollment);
-        return options.run(
-                cli,
-                server -> server.get(table.operation(), Map.of(), List.of()),
-                tokens -> table.table(ResponseFields.list(tokens, "items"), false));
+        try (RestClient server = options.connect(cli)) {
+            Value tokens = server.get(table.operation(), Map.of(), List.of());
+            options.print(cli, tokens, () -> table.table(ResourceClient.items(tokens), false));
+            return 0;
+        }
     }
 
     @Command(
@@ -65,22 +71,16 @@ public final class TokenCommand {
             @Mixin NewTokenOptions token,
             @Mixin ActionOptions options) {
         try (RestClient server = options.connect(cli)) {
-            Value created =
-                    server.post(
-                            enrollment
-                                    ? Operation.CREATE_ENROLLMENT_TOKEN
-                                    : Operation.CREATE_API_TOKEN,
-                            Map.of(),
-                            new Value.Mapping(
-                                    token.body(
-                                            name,
-                                            enrollment,
-                                            old ->
-                                                    ResponseFields.text(
-                                                            find(server, old, true, true), "id"))));
-            options.print(
-                    cli, created, _ -> OutputText.plain(ResponseFields.text(created, "secret")));
-            String end = ResponseFields.text(created, "token.expiresAt");
+            Operation create =
+                    enrollment ? Operation.CREATE_ENROLLMENT_TOKEN : Operation.CREATE_API_TOKEN;
+            var body =
+                    new Value.Mapping(
+                            token.body(
+                                    name, enrollment, old -> find(server, old, true, true).id()));
+            // Both kinds have these fields.
+            var created = new CreatedApiTokenView(server.post(create, Map.of(), body));
+            options.print(cli, created, _ -> plain(created.secret()));
+            String end = created.token().expiresAt();
             cli.err()
                     .println(
                             "the token won't be shown again; it %s"
@@ -99,8 +99,9 @@ public final class TokenCommand {
             return;
         }
         try {
-            ResponseFields.list(server.get(Operation.LIST_FLEETS, Map.of(), List.of()), "items")
-                    .forEach(each -> unknown.remove(ResponseFields.text(each, "fleet.name")));
+            server.get(FleetSummaryListView.LIST_FLEETS)
+                    .items()
+                    .forEach(each -> unknown.remove(each.fleet().name()));
         } catch (RemoteException _) {
             // The token exists, so the command must not fail.
             cli.err().println("warning: could not check that the token's fleets exist");
@@ -110,7 +111,7 @@ public final class TokenCommand {
             cli.err()
                     .println(
                             "warning: no fleet is named \"%s\"; --fleet takes an exact name, not a pattern"
-                                    .formatted(OutputText.plain(name)));
+                                    .formatted(plain(name)));
         }
     }
 
@@ -158,34 +159,29 @@ public final class TokenCommand {
                     if (successor != null) {
                         change.put(
                                 "successor",
-                                successor.isEmpty()
-                                        ? Value.of("")
-                                        : find(server, successor, true, false).at("id"));
+                                Value.of(
+                                        successor.isEmpty()
+                                                ? ""
+                                                : find(server, successor, true, false).id()));
                     }
                     return server.post(
-                            Operation.UPDATE_ENROLLMENT_TOKEN,
-                            Map.of("id", ResponseFields.text(find(server, name, true, true), "id")),
-                            new Value.Mapping(change));
+                            EnrollmentTokenView.UPDATE_ENROLLMENT_TOKEN,
+                            Map.of("id", find(server, name, true, true).id()),
+                            change);
                 },
                 token ->
                         "%s %s, which %s"
                                 .formatted(
                                         expire ? "expired" : "updated",
-                                        OutputText.plain(ResponseFields.text(token, "name")),
+                                        plain(token.name()),
                                         dependents(token)));
     }
 
-    private static String dependents(Value token) {
+    private static String dependents(EnrollmentTokenView token) {
         return "has %s and %s"
                 .formatted(
-                        count(token, "agents", "agent"),
-                        count(token, "hostCredentials", "host credential"));
-    }
-
-    /** A server of an earlier release has no host credentials. */
-    private static String count(Value token, String field, String noun) {
-        String text = ResponseFields.text(token, field);
-        return Plural.of(text.isEmpty() ? 0 : Integer.parseInt(text), noun);
+                        Plural.of(token.agents(), "agent"),
+                        Plural.of(token.hostCredentials(), "host credential"));
     }
 
     @Command(
@@ -210,12 +206,11 @@ public final class TokenCommand {
         }
         try (RestClient server = options.connect(cli)) {
             // With its ID, a revoked API token can be revoked again, to end what it left.
-            Value token = find(server, name, enrollment, !enrollment && isId(name));
-            String id = ResponseFields.text(token, "id");
-            String subject = OutputText.plain(ResponseFields.text(token, "name"));
+            EnrollmentTokenView token = find(server, name, enrollment, !enrollment && isId(name));
+            String subject = plain(token.name());
             if (!enrollment) {
                 ApiTokenRevoker revoker = new ApiTokenRevoker(cli, server, keep);
-                Optional<Value> result = revoker.run(id, dryRun);
+                Optional<TokenRevocationView> result = revoker.run(token.id(), dryRun);
                 cli.out()
                         .println(
                                 dryRun
@@ -229,41 +224,37 @@ public final class TokenCommand {
                 cli.out().println("would revoke " + notice);
                 return 0;
             }
-            if (!List.of("", "0").contains(ResponseFields.text(token, "hostCredentials"))) {
+            if (token.hostCredentials() > 0) {
                 cli.err().println("revoking " + notice);
                 cli.err().flush();
             }
-            server.delete(Operation.REVOKE_ENROLLMENT_TOKEN, Map.of("id", id));
+            server.delete(Operation.REVOKE_ENROLLMENT_TOKEN, Map.of("id", token.id()));
             cli.out().println(revoked(token, "agents can no longer connect with it"));
             return 0;
         }
     }
 
     /**
+     * An API token has the ID, name and times of this view too.
+     *
      * @param orRevoked whether a revoked token counts if no valid one has the name
      */
-    public static Value find(
+    public static EnrollmentTokenView find(
             RestClient server, String wanted, boolean enrollment, boolean orRevoked) {
-        List<Value> named =
-                ResponseFields.list(
-                                server.get(table(enrollment).operation(), Map.of(), List.of()),
-                                "items")
-                        .stream()
-                        .filter(each ->
-                                ResponseFields.text(each, "id").equals(wanted)
-                                        || ResponseFields.text(each, "name").equals(wanted))
-                        .toList();
+        Value all = server.get(table(enrollment).operation(), Map.of(), List.of());
+        List<EnrollmentTokenView> named =
+                new EnrollmentTokenListView(all)
+                        .items().stream()
+                                .filter(each ->
+                                        each.id().equals(wanted) || each.name().equals(wanted))
+                                .toList();
         // An ID wins, so that no token can shield another by taking its ID as a name.
-        List<Value> byId =
-                named.stream()
-                        .filter(each -> ResponseFields.text(each, "id").equals(wanted))
-                        .toList();
-        List<Value> meant = byId.isEmpty() ? named : byId;
-        List<Value> valid =
-                meant.stream()
-                        .filter(each -> ResponseFields.text(each, "revokedAt").isEmpty())
-                        .toList();
-        List<Value> found = valid.isEmpty() && orRevoked ? meant : valid;
+        List<EnrollmentTokenView> byId =
+                named.stream().filter(each -> each.id().equals(wanted)).toList();
+        List<EnrollmentTokenView> meant = byId.isEmpty() ? named : byId;
+        List<EnrollmentTokenView> valid =
+                meant.stream().filter(each -> each.revokedAt().isEmpty()).toList();
+        List<EnrollmentTokenView> found = valid.isEmpty() && orRevoked ? meant : valid;
         if (found.size() != 1) {
             throw CommandException.trouble(
                     found.isEmpty()
@@ -280,11 +271,11 @@ public final class TokenCommand {
         return argument.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     }
 
-    private static String revoked(Value token, String effect) {
-        String used = ResponseFields.text(token, "lastUsedAt");
+    private static String revoked(EnrollmentTokenView token, String effect) {
+        String used = token.lastUsedAt();
         return "revoked %s: %s%s"
                 .formatted(
-                        OutputText.plain(ResponseFields.text(token, "name")),
+                        plain(token.name()),
                         effect,
                         used.isEmpty() ? "" : " (last used " + used + ")");
     }

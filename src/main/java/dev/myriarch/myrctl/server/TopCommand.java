@@ -4,17 +4,22 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.FlowTables;
 import dev.myriarch.myrctl.view.VolumeTables;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.AgentFlowView;
+import dev.myriarch.platform.gen.view.DestinationOutageView;
+import dev.myriarch.platform.gen.view.FleetFlowView;
+import dev.myriarch.platform.gen.view.FlowAgentView;
+import dev.myriarch.platform.gen.view.FlowOverviewView;
+import dev.myriarch.platform.gen.view.View;
+import dev.myriarch.platform.gen.view.VolumeRankingView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -113,22 +118,28 @@ public final class TopCommand implements Callable<Integer> {
                 new WarningPrinter(cli).query(server, each -> only == null || only.equals(each));
             }
             if (one == null && isAgents) {
-                print(
-                        busiestAgents(server),
-                        "items",
-                        flow -> FlowTables.agents(ResponseFields.list(flow, "items")));
+                printBusiestAgents(server);
             } else if (one == null) {
+                FlowOverviewView flow = overview(server);
                 print(
-                        overview(server),
-                        "fleets",
-                        flow -> FlowTables.fleets(ResponseFields.list(flow, "fleets")));
+                        flow.raw(),
+                        flow.fleets().isEmpty(),
+                        flow.outages(),
+                        () -> FlowTables.fleets(flow.fleets()));
             } else if (isAgents) {
+                AgentFlowView flow = agentFlow(server, AgentIdResolver.id(server, one));
                 print(
-                        agentFlow(server, AgentIdResolver.id(server, one)),
-                        "reportedAt",
-                        FlowTables::components);
+                        flow.raw(),
+                        flow.reportedAt().isEmpty(),
+                        List.of(),
+                        () -> FlowTables.agent(flow));
             } else {
-                print(fleetFlow(server, one), "topAgents", FlowTables::components);
+                FleetFlowView flow = fleetFlow(server, one);
+                print(
+                        flow.raw(),
+                        flow.topAgents().isEmpty(),
+                        flow.outages(),
+                        () -> FlowTables.fleet(flow));
             }
             return 0;
         }
@@ -150,7 +161,8 @@ public final class TopCommand implements Callable<Integer> {
             query.add(new RestClient.Parameter("fleet", fleet));
         }
         try (RestClient server = options.connect(cli)) {
-            Value ranking = server.get(Operation.GET_FLOW_VOLUME, Map.of(), query);
+            VolumeRankingView ranking =
+                    server.get(VolumeRankingView.GET_FLOW_VOLUME, Map.of(), query);
             VolumeTables.hint(ranking).ifPresent(cli.err()::println);
             options.print(cli, ranking, each -> VolumeTables.of(each, period));
             return 0;
@@ -158,11 +170,13 @@ public final class TopCommand implements Callable<Integer> {
     }
 
     /**
-     * @param evidence a field that is empty if there are no reports; zeros would read as "no
-     *     traffic"
+     * @param isEmpty whether there are no reports; zeros would read as "no traffic"
      */
-    private void print(Value flow, String evidence, Function<Value, String> text) {
-        boolean isEmpty = ResponseFields.text(flow, evidence).isEmpty();
+    private void print(
+            Value flow,
+            boolean isEmpty,
+            List<DestinationOutageView> outages,
+            Supplier<String> text) {
         if (isEmpty) {
             cli.err()
                     .println(
@@ -170,48 +184,46 @@ public final class TopCommand implements Callable<Integer> {
                                     + HOW_TO_ENABLE);
         }
         if (options.isText()) {
-            FlowTables.outages(flow).lines().forEach(cli.err()::println);
+            FlowTables.outages(outages).lines().forEach(cli.err()::println);
         }
         if (!isEmpty || !options.isText()) {
             options.print(cli, flow, text);
         }
     }
 
-    private Value busiestAgents(RestClient server) {
+    private void printBusiestAgents(RestClient server) {
         List<String> fleets =
                 fleet != null
                         ? List.of(fleet)
-                        : ResponseFields.list(overview(server), "fleets").stream()
-                                .map(each -> ResponseFields.text(each, "fleet"))
+                        : overview(server).fleets().stream()
+                                .map(each -> each.fleet())
                                 .filter(each -> !each.isEmpty())
                                 .toList();
-        List<Value> flows = fleets.stream().map(each -> fleetFlow(server, each)).toList();
-        List<Value> agents =
+        List<FleetFlowView> flows = fleets.stream().map(each -> fleetFlow(server, each)).toList();
+        List<FlowAgentView> agents =
                 flows.stream()
-                        .flatMap(flow -> ResponseFields.list(flow, "topAgents").stream())
+                        .flatMap(flow -> flow.topAgents().stream())
                         .sorted(FlowTables.BY_CONCERN)
                         .limit(MAX_AGENTS)
                         .toList();
-        long total =
-                flows.stream()
-                        .mapToLong(flow -> ResponseFields.number(flow, "agentsReporting"))
-                        .sum();
+        long total = flows.stream().mapToLong(flow -> flow.agentsReporting()).sum();
         if (total > agents.size()) {
             cli.err().println("the top %d of %d reporting agents".formatted(agents.size(), total));
         }
-        return new Value.Mapping(
-                Map.of("total", Value.of(total), "items", new Value.Sequence(agents)));
+        Value page =
+                new Value.Mapping(Map.of("total", Value.of(total), "items", View.sequence(agents)));
+        print(page, agents.isEmpty(), List.of(), () -> FlowTables.agents(agents));
     }
 
-    private static Value overview(RestClient server) {
-        return server.get(Operation.GET_FLOW, Map.of(), List.of());
+    private static FlowOverviewView overview(RestClient server) {
+        return server.get(FlowOverviewView.GET_FLOW);
     }
 
-    private static Value fleetFlow(RestClient server, String fleet) {
-        return server.get(Operation.GET_FLEET_FLOW, Map.of("name", fleet), List.of());
+    private static FleetFlowView fleetFlow(RestClient server, String fleet) {
+        return server.get(FleetFlowView.GET_FLEET_FLOW, Map.of("name", fleet));
     }
 
-    static Value agentFlow(RestClient server, String id) {
-        return server.get(Operation.GET_AGENT_FLOW, Map.of("id", id), List.of());
+    static AgentFlowView agentFlow(RestClient server, String id) {
+        return server.get(AgentFlowView.GET_AGENT_FLOW, Map.of("id", id));
     }
 }

@@ -1,10 +1,9 @@
 package dev.myriarch.myrctl.server;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.view.RolloutVerdict;
 import dev.myriarch.myrctl.view.TerminalText;
+import dev.myriarch.platform.gen.view.RolloutView;
 import java.util.List;
 import java.util.Set;
 
@@ -25,7 +24,7 @@ final class VerdictTracker {
     }
 
     /** The rollout's verdict with a line end; empty if it is no news. */
-    String news(Value rollout) {
+    String news(RolloutView rollout) {
         RolloutVerdict verdict = new RolloutVerdict(rollout);
         if (!isNews(rollout, verdict)) {
             printed = List.of();
@@ -37,20 +36,20 @@ final class VerdictTracker {
         }
         printed = verdict.identity();
         if (verdict.findingsIdentity().equals(printedFindings)) {
-            return TerminalText.of(cli, rollout, verdict.textWithoutFindings());
+            return TerminalText.of(cli, rollout.raw(), verdict.textWithoutFindings());
         }
         printedFindings = verdict.findingsIdentity();
-        return TerminalText.of(cli, rollout, verdict.text());
+        return TerminalText.of(cli, rollout.raw(), verdict.text());
     }
 
     /** The status line that follows a verdict: it refers to the findings by their numbers. */
-    static String line(Value rollout) {
+    static String line(RolloutView rollout) {
         RolloutVerdict verdict = new RolloutVerdict(rollout);
         String line = RolloutWatch.line(rollout);
         return isNews(rollout, verdict) ? verdict.withReferences(line) : line;
     }
 
-    private static boolean isNews(Value rollout, RolloutVerdict verdict) {
-        return verdict.hasFailure() || !MOVING.contains(ResponseFields.text(rollout, "status"));
+    private static boolean isNews(RolloutView rollout, RolloutVerdict verdict) {
+        return verdict.hasFailure() || !MOVING.contains(rollout.status());
     }
 }

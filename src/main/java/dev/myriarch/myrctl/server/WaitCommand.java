@@ -1,17 +1,16 @@
 package dev.myriarch.myrctl.server;
 
-import dev.myriarch.lib.base.Value;
+import static dev.myriarch.myrctl.cli.OutputText.plain;
+
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
-import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.NextStepText;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.GitOpsSyncStatusView;
+import dev.myriarch.platform.gen.view.RolloutView;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -122,11 +121,10 @@ public final class WaitCommand {
         }
 
         Optional<End> ofRollout(String name) {
-            Value found = RolloutResolver.find(server, name);
-            fleetName = ResponseFields.text(found, "fleetName");
-            String status = ResponseFields.text(found, "status");
-            End end = new End(awaited.contains(status), show(found));
-            return end.reached() || RolloutWatch.OVER.contains(status)
+            RolloutView found = RolloutResolver.find(server, name);
+            fleetName = found.fleetName();
+            End end = new End(awaited.contains(found.status()), show(found));
+            return end.reached() || RolloutWatch.OVER.contains(found.status())
                     ? Optional.of(end)
                     : Optional.empty();
         }
@@ -137,11 +135,7 @@ public final class WaitCommand {
             AwaitedRevision commit = new AwaitedRevision(server, revision);
             AwaitedDelivery delivery = commit.delivery(fleet, awaited);
             Optional<String> line =
-                    delivery.rollout()
-                            .map(each ->
-                                    show(
-                                            RolloutResolver.find(
-                                                    server, ResponseFields.text(each, "id"))));
+                    delivery.rollout().map(each -> show(RolloutResolver.find(server, each.id())));
             if (!delivery.isToldByRollout()) {
                 unmet =
                         delivery.isNotApplied()
@@ -151,13 +145,12 @@ public final class WaitCommand {
                 if (!isLastLine
                         && !delivery.isAboutToBePlanned()
                         && reasons.add(delivery.reason())) {
-                    cli.out().println(OutputText.plain(unmet));
+                    cli.out().println(plain(unmet));
                     cli.out().flush();
                 }
             }
             // The verdict of a rollout has its next step already.
-            List<String> next =
-                    NextStepText.unlessWaiting(delivery.lookup().at("reason").at("next"));
+            List<String> next = NextStepText.unlessWaiting(delivery.lookup().reason().next());
             if (line.isEmpty() && reasons.add(String.join("\n", next))) {
                 next.forEach(cli.err()::println);
                 cli.err().flush();
@@ -167,7 +160,7 @@ public final class WaitCommand {
                     : Optional.empty();
         }
 
-        private String show(Value rollout) {
+        private String show(RolloutView rollout) {
             String line = VerdictTracker.line(rollout);
             cli.out().print(verdicts.news(rollout));
             cli.out().flush();
@@ -177,9 +170,9 @@ public final class WaitCommand {
     }
 
     private static Optional<End> applied(RestClient server, String wanted) {
-        Value status = server.get(Operation.GET_GIT_OPS_STATUS, Map.of(), List.of());
+        GitOpsSyncStatusView status = server.get(GitOpsSyncStatusView.GET_GIT_OPS_STATUS);
         AwaitedRevision awaited = new AwaitedRevision(server, wanted);
-        if (awaited.isIn(ResponseFields.text(status, "appliedCommit.sha"))) {
+        if (awaited.isIn(status.appliedCommit().sha())) {
             return Optional.of(new End(true, "revision %s is applied".formatted(wanted)));
         }
         return awaited.rejection(status).map(text -> new End(false, text));
@@ -208,7 +201,7 @@ public final class WaitCommand {
                                     return result;
                                 });
         warnings.query(server, fleet.get());
-        cli.out().println(OutputText.plain(end.text()));
+        cli.out().println(plain(end.text()));
         return end.reached() ? 0 : CommandException.NEGATIVE;
     }
 }

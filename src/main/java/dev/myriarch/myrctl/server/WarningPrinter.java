@@ -1,11 +1,10 @@
 package dev.myriarch.myrctl.server;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.WarningText;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.FleetHistoryOverviewView;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -49,9 +48,9 @@ final class WarningPrinter {
     void query(RestClient server, Predicate<String> includesFleet) {
         dueAt = System.nanoTime() + POLL_INTERVAL.toNanos();
         try {
-            Value overview =
+            FleetHistoryOverviewView overview =
                     server.get(
-                            Operation.LIST_FLEET_HISTORY,
+                            FleetHistoryOverviewView.LIST_FLEET_HISTORY,
                             Map.of(),
                             List.of(new RestClient.Parameter("limit", "1")));
             print(WarningText.ofOverview(overview, includesFleet));

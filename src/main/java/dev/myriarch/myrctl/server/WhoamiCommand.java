@@ -1,15 +1,11 @@
 package dev.myriarch.myrctl.server;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.FormatOption;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
-import dev.myriarch.platform.gen.Operation;
-import java.util.List;
-import java.util.Map;
+import dev.myriarch.platform.gen.view.MeView;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,21 +33,17 @@ public final class WhoamiCommand implements Callable<Integer> {
     public Integer call() {
         boolean json = outputFormat.isJson("text");
         try (RestClient server = options.connect(cli)) {
-            Value me = server.get(Operation.GET_ME, Map.of(), List.of());
+            MeView me = server.get(MeView.GET_ME);
             cli.out()
                     .println(
                             json
-                                    ? OutputText.json(me)
+                                    ? OutputText.json(me.raw())
                                     : "%s (%s): %s"
                                             .formatted(
-                                                    ResponseFields.text(me, "name"),
-                                                    ResponseFields.text(me, "role"),
-                                                    String.join(
-                                                            ", ",
-                                                            ResponseFields.list(me, "permissions")
-                                                                    .stream()
-                                                                    .map(OutputText::shown)
-                                                                    .toList())));
+                                                    me.name(),
+                                                    me.role(),
+                                                    OutputText.plain(
+                                                            String.join(", ", me.permissions()))));
             return 0;
         }
     }

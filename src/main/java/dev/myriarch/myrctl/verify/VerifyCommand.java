@@ -1,5 +1,7 @@
 package dev.myriarch.myrctl.verify;
 
+import static dev.myriarch.myrctl.cli.OutputText.plain;
+
 import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.lib.base.TextException;
 import dev.myriarch.lib.base.Value;
@@ -8,11 +10,11 @@ import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
-import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.platform.evidence.Envelope;
 import dev.myriarch.platform.evidence.EvidenceException;
 import dev.myriarch.platform.evidence.VerificationKey;
+import dev.myriarch.platform.gen.view.EvidenceDecisionView;
+import dev.myriarch.platform.gen.view.RolloutEvidenceView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -71,12 +73,13 @@ public final class VerifyCommand implements Callable<Integer> {
             evidence = Envelope.open(signed, Envelope.ROLLOUT, trusted);
         } catch (EvidenceException e) {
             throw CommandException.negative(
-                    "%s: %s".formatted(file, OutputText.plain(String.valueOf(e.getMessage()))));
+                    "%s: %s".formatted(file, plain(String.valueOf(e.getMessage()))));
         }
         if (print) {
             cli.out().println(Json.write(evidence));
         } else {
-            summary(evidence).forEach(line -> cli.out().println(OutputText.plain(line)));
+            summary(new RolloutEvidenceView(evidence))
+                    .forEach(line -> cli.out().println(plain(line)));
         }
         return 0;
     }
@@ -91,41 +94,35 @@ public final class VerifyCommand implements Callable<Integer> {
         }
     }
 
-    private static List<String> summary(Value evidence) {
-        List<Value> hosts = ResponseFields.list(evidence, "hosts");
+    private static List<String> summary(RolloutEvidenceView evidence) {
         Map<String, Integer> ends = new TreeMap<>();
-        hosts.forEach(host -> ends.merge(ResponseFields.text(host, "status"), 1, Integer::sum));
+        evidence.hosts().forEach(host -> ends.merge(host.status(), 1, Integer::sum));
         List<String> lines =
                 new ArrayList<>(
                         List.of(
                                 "OK: signed, and not changed since",
                                 "rollout %s of fleet %s: %s to %s, %s"
                                         .formatted(
-                                                ResponseFields.text(evidence, "rolloutId"),
-                                                ResponseFields.text(evidence, "fleetName"),
-                                                ResponseFields.text(evidence, "kind"),
-                                                ResponseFields.text(evidence, "toRef"),
-                                                ResponseFields.text(evidence, "status")),
-                                "hosts: %d %s".formatted(hosts.size(), ends)));
-        if (ResponseFields.at(evidence, "analysis").isPresent()) {
+                                                evidence.rolloutId(),
+                                                evidence.fleetName(),
+                                                evidence.kind(),
+                                                evidence.toRef(),
+                                                evidence.status()),
+                                "hosts: %d %s".formatted(evidence.hosts().size(), ends)));
+        if (evidence.analysis().isPresent()) {
             lines.add(
                     "verdict: %s, %s"
-                            .formatted(
-                                    ResponseFields.text(evidence, "analysis.result"),
-                                    ResponseFields.text(evidence, "analysis.text")));
-            evidence.at("analysis")
-                    .at("unproven")
-                    .textsOrEmpty()
-                    .forEach(part -> lines.add("unproven: " + part));
+                            .formatted(evidence.analysis().result(), evidence.analysis().text()));
+            evidence.analysis().unproven().forEach(part -> lines.add("unproven: " + part));
         }
-        for (Value decision : ResponseFields.list(evidence, "decisions")) {
-            String name = ResponseFields.text(decision, "actorName");
+        for (EvidenceDecisionView decision : evidence.decisions()) {
+            String name = decision.actorName();
             lines.add(
                     "%s %s: %s"
                             .formatted(
-                                    ResponseFields.text(decision, "time"),
-                                    name.isEmpty() ? ResponseFields.text(decision, "actor") : name,
-                                    ResponseFields.text(decision, "message")));
+                                    decision.time(),
+                                    name.isEmpty() ? decision.actor() : name,
+                                    decision.message()));
         }
         return lines;
     }

@@ -1,7 +1,11 @@
 package dev.myriarch.myrctl.view;
 
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import static dev.myriarch.myrctl.view.DescriptionBuilder.around;
+
+import dev.myriarch.platform.gen.view.AgentAssignmentView;
+import dev.myriarch.platform.gen.view.AgentDetailView;
+import dev.myriarch.platform.gen.view.AgentEventView;
+import dev.myriarch.platform.gen.view.AgentHealthView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -10,93 +14,96 @@ import java.util.TreeMap;
 public final class AgentDescription {
     private AgentDescription() {}
 
-    public static String of(Value detail, List<Value> events) {
-        DescriptionBuilder out = new DescriptionBuilder(detail);
-        out.field("Host", out.text("agent.hostname"));
-        out.field("ID", out.text("agent.id"));
-        out.field("Kind", out.text("agent.kind"), out.text("agent.serviceName"));
+    public static String of(AgentDetailView detail, List<AgentEventView> events) {
+        DescriptionBuilder out = new DescriptionBuilder();
+        out.field("Host", detail.agent().hostname());
+        out.field("ID", detail.agent().id());
+        out.field("Kind", detail.agent().kind(), detail.agent().serviceName());
         out.field(
                 "Version",
-                out.text("agent.version"),
-                out.phrase("target %s", "summary.targetVersion"));
+                detail.agent().version(),
+                around("target %s", detail.summary().targetVersion()));
         out.field(
                 "Platform",
-                out.text("agent.osType"),
-                out.text("agent.arch"),
-                out.text("agent.osDescription"));
-        out.field("Fleet", out.text("summary.fleetName"));
+                detail.agent().osType(),
+                detail.agent().arch(),
+                detail.agent().osDescription());
+        out.field("Fleet", detail.summary().fleetName());
         out.field(
                 "Status",
-                out.text("summary.status"),
-                out.text("agent.connection.transport"),
-                out.phrase("from %s", "agent.connection.remoteAddr"),
-                DescriptionBuilder.around(
-                        "last seen %s", Durations.ago(out.text("summary.lastSeenAt"))));
-        out.field("Health", Terms.healthOf(detail.at("summary")));
-        out.field("Sync", Terms.syncOf(detail.at("summary")));
-        HistoryDescription.addStatus(out, detail.at("summary").at("revisionStatus"));
+                detail.summary().status(),
+                detail.agent().connection().transport(),
+                around("from %s", detail.agent().connection().remoteAddr()),
+                around("last seen %s", Durations.ago(detail.summary().lastSeenAt())));
+        out.field("Health", Terms.healthOf(detail.summary()));
+        out.field("Sync", Terms.syncOf(detail.summary()));
+        HistoryDescription.addStatus(out, detail.summary().revisionStatus());
         out.field(
                 "Temporary change",
-                out.phrase("a tap or debug log is on the host (%s)", "agent.temporaryChangeId"));
-        out.field("Cause", out.text("summary.cause"));
-        out.field("Advice", out.text("advice.text"));
+                around(
+                        "a tap or debug log is on the host (%s)",
+                        detail.agent().temporaryChangeId()));
+        out.field("Cause", detail.summary().cause());
+        out.field("Advice", detail.advice().text());
+        AgentAssignmentView assignment = detail.agent().assignment();
         out.field(
                 "Configuration",
-                hash(out, "rendered", "assigned"),
-                hash(out, "desired", "desired"),
-                hash(out, "failed", "failed"));
-        if (!out.text("revisionChoice.source").equals("active")) {
-            out.field("Revision", out.text("revisionChoice.message"));
+                hash("rendered", assignment.assignedConfigHash()),
+                hash("desired", assignment.desiredConfigHash()),
+                hash("failed", assignment.failedConfigHash()));
+        if (!detail.revisionChoice().source().equals("active")) {
+            out.field("Revision", detail.revisionChoice().message());
         }
-        out.field("Updater", Terms.words(out.text("summary.updater")));
-        out.entries("Labels", "agent.labels");
-        out.entries("Attributes", "agent.identifyingAttributes", "agent.nonIdentifyingAttributes");
+        out.field("Updater", Terms.words(detail.summary().updater()));
+        out.entries("Labels", List.of(detail.agent().labels()));
+        out.entries(
+                "Attributes",
+                List.of(
+                        detail.agent().identifyingAttributes(),
+                        detail.agent().nonIdentifyingAttributes()));
         List<String> unhealthy = new ArrayList<>();
-        addUnhealthy(detail.at("agent").at("health"), "", unhealthy);
+        addUnhealthy(detail.agent().health(), "", unhealthy);
         out.lines("Unhealthy components", unhealthy);
         out.table(
                 "Differences",
-                out.list("proof.differences"),
-                Column.of("PATH", "path"),
-                Column.of("DESIRED", "offered"),
-                Column.of("EFFECTIVE", "reported"));
+                detail.proof().differences(),
+                Column.of("PATH", row -> row.path()),
+                Column.of("DESIRED", row -> row.offered()),
+                Column.of("EFFECTIVE", row -> row.reported()));
         out.table(
                 "Rollouts",
-                out.list("activeRolloutTargets"),
-                Column.of("ID", "rolloutId", ShortId::of),
-                Column.of("STATUS", "status", Terms::target),
-                Column.of("TO", "toRef", ShortId::ofHash),
-                Column.of("WAITING", "waiting.text"));
+                detail.activeRolloutTargets(),
+                Column.of("ID", row -> row.rolloutId(), ShortId::of),
+                Column.of("STATUS", row -> row.status(), Terms::target),
+                Column.of("TO", row -> row.toRef(), ShortId::ofHash),
+                Column.of("WAITING", row -> row.waiting().text()));
         out.table(
                 "Events",
                 events.reversed(),
-                Column.of("AGE", "time", Durations::since),
-                Column.of("SEVERITY", "severity"),
-                Column.of("MESSAGE", "message"));
+                Column.of("AGE", row -> row.time(), Durations::since),
+                Column.of("SEVERITY", row -> row.severity()),
+                Column.of("MESSAGE", row -> row.message()));
         return out.toString();
     }
 
-    private static String hash(DescriptionBuilder out, String label, String field) {
-        return DescriptionBuilder.around(
-                label + " %s",
-                ShortId.ofHash(out.text("agent.assignment." + field + "ConfigHash")));
+    private static String hash(String label, String hash) {
+        return around(label + " %s", ShortId.ofHash(hash));
     }
 
-    private static void addUnhealthy(Value health, String parents, List<String> lines) {
-        new TreeMap<>(health.at("components").entriesOrEmpty())
-                .forEach((name, component) -> {
-                    if (!component.at("components").entriesOrEmpty().isEmpty()) {
+    private static void addUnhealthy(AgentHealthView health, String parents, List<String> lines) {
+        new TreeMap<>(health.components().entriesOrEmpty())
+                .forEach((name, value) -> {
+                    var component = new AgentHealthView(value);
+                    if (!component.components().entriesOrEmpty().isEmpty()) {
                         addUnhealthy(component, parents + name + " > ", lines);
-                    } else if (component.at("healthy").equals(Value.of(false))) {
-                        String error = ResponseFields.text(component, "lastError");
+                    } else if (component.healthyText().equals("false")) {
+                        String error = component.lastError();
                         lines.add(
                                 parents
                                         + name
-                                        + DescriptionBuilder.around(
+                                        + around(
                                                 ": %s",
-                                                error.isEmpty()
-                                                        ? ResponseFields.text(component, "status")
-                                                        : error));
+                                                error.isEmpty() ? component.status() : error));
                     }
                 });
     }

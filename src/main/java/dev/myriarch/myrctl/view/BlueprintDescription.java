@@ -1,58 +1,52 @@
 package dev.myriarch.myrctl.view;
 
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.BlueprintDetailView;
+import dev.myriarch.platform.gen.view.BlueprintStepView;
 import java.util.List;
 
 /** {@code myrctl describe blueprint}. */
 public final class BlueprintDescription {
     private BlueprintDescription() {}
 
-    public static String of(Value detail) {
-        DescriptionBuilder out = new DescriptionBuilder(detail);
-        out.field("Name", out.text("blueprint.name"));
-        out.field("Description", out.text("blueprint.description"));
-        out.source("blueprint.source");
-        out.field("Extends", out.text("blueprint.parent"));
-        out.field("Extended by", out.text("blueprint.extendedBy"));
-        out.field("Fleets", out.text("usedBy"));
-        out.entries("Labels", "blueprint.labels");
+    public static String of(BlueprintDetailView detail) {
+        DescriptionBuilder out = new DescriptionBuilder();
+        out.field("Name", detail.blueprint().name());
+        out.field("Description", detail.blueprint().description());
+        out.source(detail.blueprint().source());
+        out.field("Extends", detail.blueprint().parent());
+        out.field("Extended by", String.join(", ", detail.blueprint().extendedBy()));
+        out.field("Fleets", String.join(", ", detail.usedBy()));
+        out.entries("Labels", List.of(detail.blueprint().labels()));
         out.table(
                 "Parameters",
-                out.list("parameters"),
-                Column.of("NAME", "name"),
-                Column.of("TYPE", "type"),
-                new Column(
+                detail.parameters(),
+                Column.of("NAME", row -> row.name()),
+                Column.of("TYPE", row -> row.type()),
+                Column.of(
                         "DEFAULT",
                         parameter ->
-                                parameter.at("required").equals(Value.of(true))
-                                        ? "(required)"
-                                        : ResponseFields.text(parameter, "defaultValue")),
-                Column.of("FROM", "declaredBy"),
-                Column.of("DESCRIPTION", "description"));
+                                parameter.required() ? "(required)" : parameter.defaultValue()),
+                Column.of("FROM", row -> row.declaredBy()),
+                Column.of("DESCRIPTION", row -> row.description()));
         out.table(
                 "Fragments",
-                out.list("chain").stream()
-                        .flatMap(layer -> ResponseFields.list(layer, "fragments").stream())
-                        .toList(),
-                Column.of("NAME", "name"),
-                Column.of("WHEN", "when"));
-        List<Value> steps =
-                out.list("chain").stream()
-                        .flatMap(layer -> ResponseFields.list(layer, "steps").stream())
-                        .toList();
+                detail.chain().stream().flatMap(layer -> layer.fragments().stream()).toList(),
+                Column.of("NAME", row -> row.name()),
+                Column.of("WHEN", row -> row.when()));
+        List<BlueprintStepView> steps =
+                detail.chain().stream().flatMap(layer -> layer.steps().stream()).toList();
         if (!steps.isEmpty()) {
             out.table(
                     "Steps",
                     steps,
-                    Column.of("PIPELINE", "pipeline"),
-                    Column.of("NAME", "name"),
-                    Column.of("USE", "use"),
-                    Column.of("BEFORE", "before"),
-                    Column.of("CONDITIONAL", "conditional"));
+                    Column.of("PIPELINE", row -> row.pipeline()),
+                    Column.of("NAME", row -> row.name()),
+                    Column.of("USE", row -> row.use()),
+                    Column.of("BEFORE", row -> row.before()),
+                    Column.of("CONDITIONAL", row -> row.conditionalText()));
         }
-        out.lines("Spec", out.text("yaml").lines().toList());
-        out.issues("issues");
+        out.lines("Spec", detail.yaml().lines().toList());
+        out.issues(detail.issues());
         return out.toString();
     }
 }

@@ -1,8 +1,7 @@
 package dev.myriarch.myrctl.view;
 
 import dev.myriarch.lib.base.Plural;
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.GitOpsIssueView;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,24 +11,24 @@ import java.util.Optional;
  * @param shown what the change brought, and every error
  * @param old the other issues, which the revision before it had too
  */
-public record ChangeIssues(List<Value> shown, List<Value> old) {
+public record ChangeIssues(List<GitOpsIssueView> shown, List<GitOpsIssueView> old) {
     public ChangeIssues {
         shown = List.copyOf(shown);
         old = List.copyOf(old);
     }
 
-    public static ChangeIssues of(List<Value> issues) {
+    public static ChangeIssues of(List<GitOpsIssueView> issues) {
         return new ChangeIssues(
                 issues.stream().filter(issue -> !isOld(issue)).toList(),
                 issues.stream().filter(ChangeIssues::isOld).toList());
     }
 
-    private static boolean isOld(Value issue) {
-        return issue.at("preexisting").equals(Value.of(true)) && !hasSeverity(issue, "error");
+    private static boolean isOld(GitOpsIssueView issue) {
+        return issue.preexisting() && !hasSeverity(issue, "error");
     }
 
-    private static boolean hasSeverity(Value issue, String severity) {
-        return ResponseFields.text(issue, "severity").equals(severity);
+    private static boolean hasSeverity(GitOpsIssueView issue, String severity) {
+        return issue.severity().equals(severity);
     }
 
     /** The line that stands for the old issues, if there are any. */

@@ -1,7 +1,10 @@
 package dev.myriarch.myrctl.view;
 
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.CommitDetailView;
+import dev.myriarch.platform.gen.view.CommitFleetStateView;
+import dev.myriarch.platform.gen.view.CommitSummaryView;
+import dev.myriarch.platform.gen.view.FleetCommitView;
+import dev.myriarch.platform.gen.view.MissingRolloutView;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,42 +16,40 @@ public final class CommitDescription {
     /**
      * @param hash as the user gave it; it can name an earlier commit of the sync
      */
-    public static String of(Value detail, String hash) {
-        DescriptionBuilder out = new DescriptionBuilder(detail);
-        List<Value> commits = out.list("commit.commits");
-        Optional<Value> earlier =
+    public static String of(CommitDetailView detail, String hash) {
+        DescriptionBuilder out = new DescriptionBuilder();
+        List<FleetCommitView> commits = detail.commit().commits();
+        Optional<FleetCommitView> earlier =
                 commits.stream()
                         .skip(1)
-                        .filter(each ->
-                                ResponseFields.text(each, "sha")
-                                        .startsWith(hash.toLowerCase(Locale.ROOT)))
+                        .filter(each -> each.sha().startsWith(hash.toLowerCase(Locale.ROOT)))
                         .findFirst();
         if (earlier.isPresent()) {
-            out.field("Commit", ResponseFields.text(earlier.get(), "sha"));
-            out.field("Subject", ResponseFields.text(earlier.get(), "subject"));
-            out.field("Author", ResponseFields.text(earlier.get(), "author"));
-            out.field("Synced with", out.text("commit.sha"));
+            out.field("Commit", earlier.get().sha());
+            out.field("Subject", earlier.get().subject());
+            out.field("Author", earlier.get().author());
+            out.field("Synced with", detail.commit().sha());
         } else {
-            out.field("Commit", out.text("commit.sha"));
-            out.field("Last change", out.text("commit.lastChange"));
-            out.field("Subject", out.text("commit.subject"));
-            out.field("Author", out.text("commit.author"));
-            out.field("URL", out.text("commit.url"));
+            out.field("Commit", detail.commit().sha());
+            out.field("Last change", detail.commit().lastChange());
+            out.field("Subject", detail.commit().subject());
+            out.field("Author", detail.commit().author());
+            out.field("URL", detail.commit().url());
         }
-        out.field("Synced", Durations.ago(out.text("commit.syncedAt")));
-        out.field("Status", status(detail.at("commit")));
-        out.field("Blocked by", out.text("commit.blockedBy.text"));
-        out.field("Fleets", out.text("commit.fleets"));
-        List<Value> states = out.list("fleetStates");
+        out.field("Synced", Durations.ago(detail.commit().syncedAt()));
+        out.field("Status", status(detail.commit()));
+        out.field("Blocked by", detail.commit().blockedBy().text());
+        out.field("Fleets", String.join(", ", detail.commit().fleets()));
+        List<CommitFleetStateView> states = detail.fleetStates();
         out.table(
                 "State",
                 states,
-                Column.of("FLEET", "fleetName"),
-                Column.of("COMMIT", "commit.sha", ShortId::ofHash),
-                Column.of("STATE", "commitState", Terms::words),
-                Column.of("REASON", "text"));
+                Column.of("FLEET", row -> row.fleetName()),
+                Column.of("COMMIT", row -> row.commit().sha(), ShortId::ofHash),
+                Column.of("STATE", row -> row.commitState(), Terms::words),
+                Column.of("REASON", row -> row.text()));
         states.stream()
-                .map(each -> each.at("next"))
+                .map(each -> each.next())
                 .filter(next -> !NextStepText.unlessWaiting(next).isEmpty())
                 .distinct()
                 .forEach(out::next);
@@ -56,7 +57,8 @@ public final class CommitDescription {
                 "Message",
                 earlier.isPresent()
                         ? List.of()
-                        : out.text("commit.message")
+                        : detail.commit()
+                                .message()
                                 .lines()
                                 .skip(1)
                                 .dropWhile(String::isBlank)
@@ -65,54 +67,48 @@ public final class CommitDescription {
         out.lines("Commits", commits.size() > 1 ? CommitLines.of(commits) : List.of());
         out.table(
                 "Invalid files",
-                out.list("commit.blockedBy.files"),
-                Column.of("FILE", "file"),
-                Column.of("BOUNDARY", "boundary"));
-        out.lines("Changed objects", detail.at("commit").at("changedObjects").textsOrEmpty());
+                detail.commit().blockedBy().files(),
+                Column.of("FILE", row -> row.file()),
+                Column.of("BOUNDARY", row -> row.boundary()));
+        out.lines("Changed objects", detail.commit().changedObjects());
         out.lines(
-                "Agent moves",
-                ResponseFields.list(detail, "commit.moves").stream()
-                        .map(move -> ResponseFields.text(move, "text"))
-                        .toList());
-        out.issues("issues");
+                "Agent moves", detail.commit().moves().stream().map(move -> move.text()).toList());
+        out.issues(detail.issues());
         out.table(
                 "Stages",
-                out.list("stages"),
-                Column.of("STAGE", "stage"),
-                Column.of("FLEET", "fleetName"),
-                Column.of("STATE", "state", Terms::rollout),
-                Column.of("LEFT", "until", Durations::until),
-                Column.of("REASON", "text"));
-        List<Value> staged = out.list("stages").stream().map(each -> each.at("fleetName")).toList();
-        out.rollouts("Rollouts", "rollouts");
+                detail.stages(),
+                Column.of("STAGE", row -> row.stageText()),
+                Column.of("FLEET", row -> row.fleetName()),
+                Column.of("STATE", row -> row.state(), Terms::rollout),
+                Column.of("LEFT", row -> row.until(), Durations::until),
+                Column.of("REASON", row -> row.text()));
+        List<String> staged = detail.stages().stream().map(each -> each.fleetName()).toList();
+        out.rollouts("Rollouts", detail.rollouts());
         out.lines(
                 "Fleets without a rollout",
-                ResponseFields.list(detail, "withoutRollout").stream()
-                        .filter(fleet -> !staged.contains(fleet.at("fleetName")))
+                detail.withoutRollout().stream()
+                        .filter(fleet -> !staged.contains(fleet.fleetName()))
                         .map(CommitDescription::reason)
                         .toList());
         return out.toString();
     }
 
-    private static String reason(Value fleet) {
+    private static String reason(MissingRolloutView fleet) {
         return "%s: %s%s"
                 .formatted(
-                        ResponseFields.text(fleet, "fleetName"),
-                        ResponseFields.text(fleet, "text"),
-                        DescriptionBuilder.around(
-                                " (rollout %s)",
-                                ShortId.of(ResponseFields.text(fleet, "rolloutId"))));
+                        fleet.fleetName(),
+                        fleet.text(),
+                        DescriptionBuilder.around(" (rollout %s)", ShortId.of(fleet.rolloutId())));
     }
 
-    public static String status(Value commit) {
-        String result = ResponseFields.text(commit, "result");
-        if (commit.at("active").equals(Value.of(true))) {
+    public static String status(CommitSummaryView commit) {
+        if (commit.active()) {
             return "active";
         }
-        String shipped = ResponseFields.text(commit, "shippedWith");
+        String shipped = commit.shippedWith();
         if (!shipped.isEmpty()) {
             return "shipped with " + ShortId.ofHash(shipped);
         }
-        return result.equals("invalid") ? "rejected" : Terms.words(result);
+        return commit.result().equals("invalid") ? "rejected" : Terms.words(commit.result());
     }
 }

@@ -1,8 +1,13 @@
 package dev.myriarch.myrctl.view;
 
+import static dev.myriarch.myrctl.view.DescriptionBuilder.around;
+
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.CommitSummaryView;
+import dev.myriarch.platform.gen.view.CommitTitleView;
+import dev.myriarch.platform.gen.view.FleetCommitView;
+import dev.myriarch.platform.gen.view.GitRevertView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,14 +19,16 @@ public final class CommitLines {
     private CommitLines() {}
 
     /** Hash, subject and author of each commit. */
-    static List<String> of(List<Value> commits) {
+    static List<String> of(List<FleetCommitView> commits) {
+        return ofTitles(commits.stream().map(each -> new CommitTitleView(each.raw())).toList());
+    }
+
+    static List<String> ofTitles(List<CommitTitleView> commits) {
         return commits.stream()
                 .map(each ->
-                        ShortId.ofHash(ResponseFields.text(each, "sha"))
-                                + DescriptionBuilder.around(
-                                        " %s", ResponseFields.text(each, "subject"))
-                                + DescriptionBuilder.around(
-                                        " (%s)", ResponseFields.text(each, "author")))
+                        ShortId.ofHash(each.sha())
+                                + around(" %s", each.subject())
+                                + around(" (%s)", each.author()))
                 .toList();
     }
 
@@ -29,12 +36,12 @@ public final class CommitLines {
      * The command of a {@code GitRevert}, then as shell comments its fleets, commits and warnings.
      * Empty if the server sent none: an earlier release offers only a command for a whole range.
      */
-    public static List<String> revert(Value revert) {
+    public static List<String> revert(GitRevertView revert) {
         List<String> lines = new ArrayList<>();
-        lines.add(ResponseFields.text(revert, "command"));
-        lines.add(DescriptionBuilder.around("# %s", ResponseFields.text(revert, "text")));
-        of(ResponseFields.list(revert, "commits")).forEach(line -> lines.add("#   " + line));
-        revert.at("warnings").textsOrEmpty().forEach(line -> lines.add("# warning: " + line));
+        lines.add(revert.command());
+        lines.add(around("# %s", revert.text()));
+        of(revert.commits()).forEach(line -> lines.add("#   " + line));
+        revert.warnings().forEach(line -> lines.add("# warning: " + line));
         return lines.stream().filter(line -> !line.isEmpty()).map(OutputText::plain).toList();
     }
 
@@ -44,14 +51,15 @@ public final class CommitLines {
      * @param syncs the newest first; a commit that was rejected is in several
      */
     public static List<Value> rows(List<Value> syncs) {
-        Map<Value, Value> rows = new LinkedHashMap<>();
+        Map<String, Value> rows = new LinkedHashMap<>();
         for (Value sync : syncs) {
-            List<Value> commits = ResponseFields.list(sync, "commits");
+            List<FleetCommitView> commits = new CommitSummaryView(sync).commits();
             Map<String, Value> row = new HashMap<>(sync.entriesOrEmpty());
-            for (Value commit : commits.isEmpty() ? List.of(sync) : commits) {
-                row.putAll(commit.entriesOrEmpty());
-                if (row.containsKey("shippedWith") || !rows.containsKey(commit.at("sha"))) {
-                    rows.put(commit.at("sha"), new Value.Mapping(Map.copyOf(row)));
+            for (FleetCommitView commit :
+                    commits.isEmpty() ? List.of(new FleetCommitView(sync)) : commits) {
+                row.putAll(commit.raw().entriesOrEmpty());
+                if (row.containsKey("shippedWith") || !rows.containsKey(commit.sha())) {
+                    rows.put(commit.sha(), new Value.Mapping(Map.copyOf(row)));
                 }
                 row.remove("active");
             }

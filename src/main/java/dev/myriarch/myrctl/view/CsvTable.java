@@ -1,6 +1,5 @@
 package dev.myriarch.myrctl.view;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.OutputText;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -10,7 +9,7 @@ import java.util.stream.Stream;
 public final class CsvTable {
     private CsvTable() {}
 
-    public static String of(List<Column> columns, List<Value> items) {
+    public static <T> String of(List<Column<T>> columns, List<T> items) {
         StringBuilder text = new StringBuilder(line(columns.stream().map(Column::title)));
         items.forEach(item ->
                 text.append(line(columns.stream().map(column -> column.cell().apply(item)))));

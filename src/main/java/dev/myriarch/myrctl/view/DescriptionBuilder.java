@@ -1,8 +1,10 @@
 package dev.myriarch.myrctl.view;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.GitOpsIssueView;
+import dev.myriarch.platform.gen.view.NextStepView;
+import dev.myriarch.platform.gen.view.RolloutSummaryView;
+import dev.myriarch.platform.gen.view.SourceRefView;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,18 +18,14 @@ import java.util.stream.Collectors;
  * empty. Confined to one thread.
  */
 public final class DescriptionBuilder {
-    private final Value subject;
+
     private final List<List<String>> fields = new ArrayList<>();
     private final StringBuilder sections = new StringBuilder();
 
-    public DescriptionBuilder(Value subject) {
-        this.subject = subject;
-    }
-
     /** Every column of a table as a field, for kinds that have no details. */
-    public static String ofColumns(Value item, List<Column> columns) {
-        DescriptionBuilder description = new DescriptionBuilder(item);
-        for (Column column : columns) {
+    public static <T> String ofColumns(T item, List<Column<T>> columns) {
+        DescriptionBuilder description = new DescriptionBuilder();
+        for (Column<T> column : columns) {
             String title = column.title();
             description.field(
                     title.equals("ID")
@@ -36,15 +34,6 @@ public final class DescriptionBuilder {
                     column.cell().apply(item));
         }
         return description.toString();
-    }
-
-    /** The subject's field at {@code path}. */
-    String text(String path) {
-        return ResponseFields.text(subject, path);
-    }
-
-    List<Value> list(String path) {
-        return ResponseFields.list(subject, path);
     }
 
     /** Adds a field of the parts that are not empty, with commas between them. */
@@ -58,75 +47,73 @@ public final class DescriptionBuilder {
         }
     }
 
-    /** The subject's field in a pattern such as {@code "by %s"}; empty if the field is. */
-    String phrase(String pattern, String path) {
-        return around(pattern, text(path));
-    }
-
+    /** The text in a pattern such as {@code "by %s"}; empty if the text is. */
     static String around(String pattern, String text) {
         return text.isEmpty() ? "" : pattern.replace("%s", text);
     }
 
-    /** Adds where in Git the object at {@code path} is declared. */
-    void source(String path) {
+    /** Adds where in Git an object is declared. */
+    void source(SourceRefView source) {
         field(
                 "Source",
-                phrase("%s" + phrase(":%s", path + ".line"), path + ".path"),
-                around("commit %s", ShortId.ofHash(text(path + ".commit"))));
+                around("%s" + around(":%s", source.lineText()), source.path()),
+                around("commit %s", ShortId.ofHash(source.commit())));
     }
 
-    /** Adds the entries of the subject's maps, sorted by key. */
-    void entries(String title, String... paths) {
-        Map<String, Value> entries = new TreeMap<>();
-        for (String path : paths) {
-            ResponseFields.at(subject, path).ifPresent(map -> entries.putAll(map.entriesOrEmpty()));
-        }
+    /** Adds the entries of the maps, sorted by key. */
+    void entries(String title, List<Map<String, String>> maps) {
+        Map<String, String> entries = new TreeMap<>();
+        maps.forEach(entries::putAll);
         lines(
                 title,
                 entries.entrySet().stream()
-                        .map(entry -> entry.getKey() + "=" + OutputText.shown(entry.getValue()))
+                        .map(entry -> entry.getKey() + "=" + entry.getValue())
                         .toList());
     }
 
-    void table(String title, List<Value> items, Column... columns) {
+    @SafeVarargs
+    @SuppressWarnings("varargs") // List.of only reads the array.
+    final <T> void table(String title, List<T> items, Column<T>... columns) {
+        table(title, items, List.of(columns));
+    }
+
+    <T> void table(String title, List<T> items, List<Column<T>> columns) {
         if (!items.isEmpty()) {
-            lines(title, TextTable.of(List.of(columns), items).lines().toList());
+            lines(title, TextTable.of(columns, items).lines().toList());
         }
     }
 
-    /** Adds the issues at {@code path}; those from before the subject's change are only counted. */
-    void issues(String path) {
-        ChangeIssues issues = ChangeIssues.of(list(path));
+    /** Adds the issues; those from before the subject's change are only counted. */
+    void issues(List<GitOpsIssueView> all) {
+        ChangeIssues issues = ChangeIssues.of(all);
         issues.oldSummary()
                 .ifPresent(
                         old -> field("Not shown", old + "; \"myrctl get\" with -o yaml lists all"));
         table(
                 "Issues",
                 issues.shown(),
-                Column.of("SEVERITY", "severity"),
-                new Column("FILE", DescriptionBuilder::place),
-                Column.of("MESSAGE", "message"));
+                Column.of("SEVERITY", row -> row.severity()),
+                Column.of("FILE", DescriptionBuilder::place),
+                Column.of("MESSAGE", row -> row.message()));
     }
 
-    private static String place(Value issue) {
-        long line = ResponseFields.number(issue, "line");
-        return ResponseFields.text(issue, "file") + (line > 0 ? ":" + line : "");
+    private static String place(GitOpsIssueView issue) {
+        return issue.file() + (issue.line() > 0 ? ":" + issue.line() : "");
     }
 
-    void rollouts(String title, String path) {
+    void rollouts(String title, List<RolloutSummaryView> rollouts) {
         table(
                 title,
-                list(path),
-                Column.of("ID", "id", ShortId::of),
-                Column.of("FLEET", "fleetName"),
-                Column.of("KIND", "kind"),
-                Column.of("STATUS", "status", Terms::rollout),
-                new Column("DONE", RolloutDescription::progress),
-                Column.of("WAITING", "waiting.text"));
+                rollouts,
+                Column.of("ID", row -> row.id(), ShortId::of),
+                Column.of("FLEET", row -> row.fleetName()),
+                Column.of("KIND", row -> row.kind()),
+                Column.of("STATUS", row -> row.status(), Terms::rollout),
+                Column.of("DONE", row -> RolloutDescription.progress(row.counts())),
+                Column.of("WAITING", row -> row.waiting().text()));
     }
 
-    /** Adds a {@code NextStep}. */
-    void next(Value step) {
+    void next(NextStepView step) {
         List<String> lines = NextStepText.of(step);
         if (!lines.isEmpty()) {
             sections.append('\n').append(String.join("\n", lines)).append('\n');

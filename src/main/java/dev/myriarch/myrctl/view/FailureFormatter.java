@@ -1,9 +1,11 @@
 package dev.myriarch.myrctl.view;
 
-import dev.myriarch.lib.base.Value;
+import static dev.myriarch.myrctl.cli.OutputText.plain;
+
 import dev.myriarch.lib.base.names.ShortRevision;
-import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.AcceptedFailuresView;
+import dev.myriarch.platform.gen.view.FleetFailureView;
+import dev.myriarch.platform.gen.view.FleetFailuresView;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -11,44 +13,39 @@ import java.util.stream.Collectors;
 public final class FailureFormatter {
     private FailureFormatter() {}
 
-    public static String open(Value response) {
-        List<Value> items = ResponseFields.list(response, "items");
-        return items.isEmpty() ? "no open failure\n" : list(items);
+    public static String open(FleetFailuresView response) {
+        return response.items().isEmpty() ? "no open failure\n" : list(response.items());
     }
 
     /** The result, and the failures that stay open. */
-    public static String accepted(Value response) {
-        return field(response, "message") + "\n" + list(ResponseFields.list(response, "open"));
+    public static String accepted(AcceptedFailuresView response) {
+        return plain(response.message()) + "\n" + list(response.open());
     }
 
-    private static String list(List<Value> failures) {
+    private static String list(List<FleetFailureView> failures) {
         return failures.stream()
                 .map(each ->
-                        field(each, "id")
+                        plain(each.id())
                                 + "  "
-                                + field(each, "text")
+                                + plain(each.text())
                                 + "\n"
                                 + change(each)
-                                + line("Hosts:     ", field(each, "hosts"))
-                                + line("Waits for: ", field(each, "waitsFor")))
+                                + line("Hosts:     ", plain(String.join(", ", each.hosts())))
+                                + line("Waits for: ", plain(each.waitsFor())))
                 .collect(Collectors.joining());
     }
 
     /** The revision itself can be a commit of another team. */
-    private static String change(Value failure) {
-        List<String> commits = CommitLines.of(ResponseFields.list(failure, "commits"));
+    private static String change(FleetFailureView failure) {
+        List<String> commits = CommitLines.of(failure.commits());
         return commits.isEmpty()
-                ? line("Revision:  ", ShortRevision.of(field(failure, "revision")))
+                ? line("Revision:  ", ShortRevision.of(plain(failure.revision())))
                 : commits.stream()
-                        .map(each -> line("Commit:    ", OutputText.plain(each)))
+                        .map(each -> line("Commit:    ", plain(each)))
                         .collect(Collectors.joining());
     }
 
     private static String line(String label, String text) {
         return text.isEmpty() ? "" : "  " + label + text + "\n";
-    }
-
-    private static String field(Value value, String name) {
-        return OutputText.plain(ResponseFields.text(value, name));
     }
 }

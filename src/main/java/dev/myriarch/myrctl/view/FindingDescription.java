@@ -1,8 +1,9 @@
 package dev.myriarch.myrctl.view;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.output.ByteRates;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.AnalysisFindingView;
+import dev.myriarch.platform.gen.view.RolloutView;
+import dev.myriarch.platform.gen.view.RolloutWaveView;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Instant;
@@ -19,35 +20,36 @@ final class FindingDescription {
 
     private FindingDescription() {}
 
-    static String of(Value rollout, Value finding) {
-        DescriptionBuilder out = new DescriptionBuilder(finding);
-        List<Value> waves = ResponseFields.list(rollout, "waves");
-        int wave = (int) ResponseFields.number(finding, "wave");
-        out.field(out.text("code").equals("senders_failing") ? "Senders" : "Hosts", hosts(finding));
+    static String of(RolloutView rollout, AnalysisFindingView finding) {
+        DescriptionBuilder out = new DescriptionBuilder();
+        List<RolloutWaveView> waves = rollout.waves();
+        int wave = (int) finding.wave();
+        out.field(
+                finding.code().equals("senders_failing") ? "Senders" : "Hosts",
+                hosts(finding.hosts(), finding.agents()));
         out.field(
                 "Since",
-                out.text("since").replaceFirst("\\.\\d+Z$", "Z")
-                        + DescriptionBuilder.around(" (%s)", Durations.ago(out.text("since"))),
-                wave >= waves.size() || out.text("severity").equals("regression")
+                finding.since().replaceFirst("\\.\\d+Z$", "Z")
+                        + DescriptionBuilder.around(" (%s)", Durations.ago(finding.since())),
+                wave >= waves.size() || finding.severity().equals("regression")
                         ? ""
-                        : "in wave " + ResponseFields.text(waves.get(wave), "name"));
-        if (!out.text("unit").isEmpty()) {
+                        : "in wave " + waves.get(wave).name());
+        if (!finding.unit().isEmpty()) {
             out.field(
-                    SHOWN_BY_EXPORTS.contains(out.text("code")) ? "Exported" : "Measured",
-                    value(finding, ResponseFields.decimal(finding, "before")) + " before",
-                    value(finding, ResponseFields.decimal(finding, "after")) + " with the change",
+                    SHOWN_BY_EXPORTS.contains(finding.code()) ? "Exported" : "Measured",
+                    value(finding, finding.before()) + " before",
+                    value(finding, finding.after()) + " with the change",
                     control(finding));
         }
-        if (out.text("severity").equals("pause")) {
-            out.field("ID", out.text("id"));
+        if (finding.severity().equals("pause")) {
+            out.field("ID", finding.id());
         }
         return out.toString();
     }
 
-    /** The {@code hosts} of a finding or of a group of agents, and how many are not named. */
-    static String hosts(Value subject) {
-        List<String> names = subject.at("hosts").textsOrEmpty();
-        long more = ResponseFields.number(subject, "agents") - names.size();
+    /** The named hosts among a number of agents, and how many are not named. */
+    static String hosts(List<String> names, long agents) {
+        long more = agents - names.size();
         if (more <= 0) {
             return String.join(", ", names);
         }
@@ -57,25 +59,24 @@ final class FindingDescription {
     }
 
     /** The control group's mean since the change: one period can fall between two scrapes. */
-    private static String control(Value finding) {
-        String changedAt = ResponseFields.text(finding, "changedAt");
+    private static String control(AnalysisFindingView finding) {
+        String changedAt = finding.changedAt();
         Instant from = changedAt.isEmpty() ? Instant.MIN : Instant.parse(changedAt);
         OptionalDouble mean =
-                ResponseFields.list(finding, "series").stream()
-                        .filter(point -> ResponseFields.at(point, "control").isPresent())
-                        .filter(point ->
-                                Instant.parse(ResponseFields.text(point, "at")).isAfter(from))
-                        .mapToDouble(point -> ResponseFields.decimal(point, "control"))
+                finding.series().stream()
+                        .filter(point -> point.controlIsPresent())
+                        .filter(point -> Instant.parse(point.at()).isAfter(from))
+                        .mapToDouble(point -> point.control())
                         .average();
         String group =
-                ResponseFields.text(finding, "code").equals("senders_failing")
+                finding.code().equals("senders_failing")
                         ? " on other senders"
                         : " on unchanged hosts";
         return mean.isEmpty() ? "" : value(finding, mean.getAsDouble()) + group;
     }
 
-    private static String value(Value finding, double value) {
-        return switch (ResponseFields.text(finding, "unit")) {
+    private static String value(AnalysisFindingView finding, double value) {
+        return switch (finding.unit()) {
             case "items_per_second" -> rounded(value) + "/s";
             case "bytes_per_second" -> ByteRates.perDay(value) + " a day";
             case "percent" -> rounded(value) + " %";

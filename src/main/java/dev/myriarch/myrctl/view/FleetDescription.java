@@ -1,10 +1,17 @@
 package dev.myriarch.myrctl.view;
 
+import static dev.myriarch.myrctl.view.DescriptionBuilder.around;
+
 import dev.myriarch.lib.base.Plural;
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.FacetCountView;
+import dev.myriarch.platform.gen.view.FleetDetailView;
+import dev.myriarch.platform.gen.view.FleetPinView;
+import dev.myriarch.platform.gen.view.FleetPromotionView;
+import dev.myriarch.platform.gen.view.RolloutWaveView;
+import dev.myriarch.platform.gen.view.VersionCountView;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** {@code myrctl describe fleet}. */
@@ -12,95 +19,99 @@ public final class FleetDescription {
     private FleetDescription() {}
 
     /** An older server sends no label. */
-    private static String pinnedCommit(DescriptionBuilder out) {
-        String label = out.text("status.pin.label");
-        return label.isEmpty() ? ShortId.ofHash(out.text("status.pin.revision")) : label;
+    private static String pinnedCommit(FleetPinView pin) {
+        return pin.label().isEmpty() ? ShortId.ofHash(pin.revision()) : pin.label();
     }
 
-    /**
-     * @param promotion the fleet's {@code FleetPromotion}
-     */
-    public static String of(Value detail, Value promotion) {
-        DescriptionBuilder out = new DescriptionBuilder(detail);
-        out.field("Name", out.text("fleet.name"));
-        out.field("Description", out.text("fleet.description"));
-        out.source("fleet.source");
-        HistoryDescription.addStatus(out, detail.at("status").at("revisionStatus"));
+    public static String of(FleetDetailView detail, FleetPromotionView promotion) {
+        DescriptionBuilder out = new DescriptionBuilder();
+        out.field("Name", detail.fleet().name());
+        out.field("Description", detail.fleet().description());
+        out.source(detail.fleet().source());
+        HistoryDescription.addStatus(out, detail.status().revisionStatus());
         out.field(
                 "Pinned",
-                DescriptionBuilder.around("to %s", pinnedCommit(out)),
-                out.phrase("by %s", "status.pin.pinnedByName"),
-                Durations.ago(out.text("status.pin.pinnedAt")),
-                out.text("status.pin.reason"));
+                around("to %s", pinnedCommit(detail.status().pin())),
+                around("by %s", detail.status().pin().pinnedByName()),
+                Durations.ago(detail.status().pin().pinnedAt()),
+                detail.status().pin().reason());
         out.field(
                 "Held back",
-                out.phrase("a later commit still has the undone %s", "status.pin.remaining"));
-        out.field("Selector", out.text("fleet.conditions"));
-        out.field("Priority", out.text("fleet.priority"));
-        out.field("Blueprints", out.text("blueprintChain"));
+                around(
+                        "a later commit still has the undone %s",
+                        String.join(", ", detail.status().pin().remaining())));
+        out.field("Selector", String.join(", ", detail.fleet().conditions()));
+        out.field("Priority", detail.fleet().priorityText());
+        out.field("Blueprints", String.join(", ", detail.blueprintChain()));
         out.field(
                 "Agents",
-                out.phrase("%s total", "status.agents.total"),
-                out.phrase("%s online", "status.agents.online"));
-        out.field("Health", counts(out.list("status.agents.healthStates"), "value", Terms::words));
-        out.field("Sync", counts(out.list("status.agents.syncStates"), "value", Terms::sync));
+                around("%s total", detail.status().agents().totalText()),
+                around("%s online", detail.status().agents().onlineText()));
+        out.field(
+                "Health",
+                counts(
+                        detail.status().agents().healthStates(),
+                        FacetCountView::count,
+                        each -> Terms.words(each.value())));
+        out.field(
+                "Sync",
+                counts(
+                        detail.status().agents().syncStates(),
+                        FacetCountView::count,
+                        each -> Terms.sync(each.value())));
         out.field(
                 "Versions",
                 counts(
-                        out.list("status.versions"),
-                        "version",
-                        version -> "on " + (version.isEmpty() ? "an unknown version" : version)));
-        out.field("Target version", out.text("status.versionTarget.version"));
-        out.field("Upgrade method", out.text("fleet.update.executor"));
+                        detail.status().versions(),
+                        VersionCountView::count,
+                        each ->
+                                "on "
+                                        + (each.version().isEmpty()
+                                                ? "an unknown version"
+                                                : each.version())));
+        out.field("Target version", detail.status().versionTarget().version());
+        out.field("Upgrade method", detail.fleet().update().executor());
         out.field(
                 "Rollout policy",
-                out.text("configPolicy.name"),
-                out.phrase("bake time %s", "configPolicy.healthWait"));
-        List<String> after = promotion.at("after").textsOrEmpty();
+                detail.configPolicy().name(),
+                around("bake time %s", detail.configPolicy().healthWait()));
+        List<String> after = promotion.after();
         if (!after.isEmpty()) {
             out.field(
                     "After",
                     String.join(", ", after),
-                    "soak " + StageText.duration(ResponseFields.text(promotion, "soak")));
+                    "soak " + StageText.duration(promotion.soak()));
         }
         // Only for a server of an earlier release, which sends no revision status.
-        if (out.text("status.revisionStatus.text").isEmpty()) {
-            out.field("Promoted", ShortId.ofHash(ResponseFields.text(promotion, "revision")));
+        if (detail.status().revisionStatus().text().isEmpty()) {
+            out.field("Promoted", ShortId.ofHash(promotion.revision()));
             out.lines(
                     "Waiting for promotion",
-                    ResponseFields.list(promotion, "waiting").stream()
-                            .map(StageText::waiting)
-                            .toList());
+                    promotion.waiting().stream().map(StageText::waiting).toList());
         }
-        out.entries("Labels", "fleet.labels");
+        out.entries("Labels", List.of(detail.fleet().labels()));
+        // The contract leaves a policy's waves open; those of a rollout repeat their fields.
         out.table(
                 "Waves",
-                out.list("configPolicy.waves"),
-                Column.of("NAME", "name"),
-                new Column("SIZE", FleetDescription::size),
-                Column.of(
-                        "APPROVAL",
-                        "requireApproval",
-                        required -> required.equals("true") ? "required" : ""));
-        out.rollouts("Active rollouts", "status.activeRollouts");
-        out.issues("issues");
+                detail.configPolicy().waves().stream().map(RolloutWaveView::new).toList(),
+                Column.of("NAME", row -> row.name()),
+                Column.of("SIZE", FleetDescription::size),
+                Column.of("APPROVAL", row -> row.requireApproval() ? "required" : ""));
+        out.rollouts("Active rollouts", detail.status().activeRollouts());
+        out.issues(detail.issues());
         return out.toString();
     }
 
-    private static String size(Value wave) {
-        long count = ResponseFields.number(wave, "count");
-        return count > 0
-                ? Plural.of(count, "agent")
-                : DescriptionBuilder.around("%s %", ResponseFields.text(wave, "percent"));
+    private static String size(RolloutWaveView wave) {
+        long count = wave.count();
+        return count > 0 ? Plural.of(count, "agent") : around("%s %", wave.percentText());
     }
 
-    private static String counts(List<Value> counts, String key, UnaryOperator<String> term) {
+    private static <T> String counts(
+            List<T> counts, ToLongFunction<T> count, Function<T, String> term) {
         return counts.stream()
-                .filter(each -> ResponseFields.number(each, "count") > 0)
-                .map(each ->
-                        ResponseFields.number(each, "count")
-                                + " "
-                                + term.apply(ResponseFields.text(each, key)))
+                .filter(each -> count.applyAsLong(each) > 0)
+                .map(each -> count.applyAsLong(each) + " " + term.apply(each))
                 .collect(Collectors.joining(", "));
     }
 }

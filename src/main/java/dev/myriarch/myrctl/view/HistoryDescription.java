@@ -1,8 +1,16 @@
 package dev.myriarch.myrctl.view;
 
+import static dev.myriarch.myrctl.view.DescriptionBuilder.around;
+
 import dev.myriarch.lib.base.Plural;
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.FleetHistoryOverviewView;
+import dev.myriarch.platform.gen.view.FleetHistoryRowView;
+import dev.myriarch.platform.gen.view.FleetHistoryView;
+import dev.myriarch.platform.gen.view.HistoryEntryView;
+import dev.myriarch.platform.gen.view.HistoryReasonView;
+import dev.myriarch.platform.gen.view.NextStepView;
+import dev.myriarch.platform.gen.view.RevisionStatusView;
+import dev.myriarch.platform.gen.view.RevisionTitleView;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,71 +24,71 @@ public final class HistoryDescription {
     private HistoryDescription() {}
 
     /** A row for each fleet and a column for each revision, then the commits of these revisions. */
-    public static String ofAll(Value overview) {
-        List<Value> fleets = ResponseFields.list(overview, "fleets");
-        List<Column> columns = new ArrayList<>(List.of(Column.of("FLEET", "fleet")));
+    public static String ofAll(FleetHistoryOverviewView overview) {
+        List<FleetHistoryRowView> fleets = overview.fleets();
+        List<Column<FleetHistoryRowView>> columns =
+                new ArrayList<>(List.of(Column.of("FLEET", row -> row.fleet())));
         List<List<String>> legend = new ArrayList<>();
-        for (Value revision : ResponseFields.list(overview, "revisions")) {
-            String label = ResponseFields.text(revision, "label");
+        for (RevisionTitleView revision : overview.revisions()) {
             columns.add(
-                    new Column(
-                            label,
+                    Column.of(
+                            revision.label(),
                             fleet ->
                                     entry(fleet, revision)
-                                            .map(entry -> cell(entry, label))
+                                            .map(entry -> cell(entry, revision.label()))
                                             .orElse("-")));
             fleets.stream()
                     .flatMap(fleet -> entry(fleet, revision).stream())
                     .flatMap(entry -> commits(entry).stream())
                     .distinct()
-                    .forEach(line -> legend.add(List.of(label, line)));
+                    .forEach(line -> legend.add(List.of(revision.label(), line)));
         }
-        columns.add(Column.of("STATUS", "revisionStatus.text"));
+        columns.add(Column.of("STATUS", row -> row.revisionStatus().text()));
         StringBuilder out = new StringBuilder(TextTable.of(columns, fleets));
         if (!legend.isEmpty()) {
             legend.addFirst(List.of("REVISION", "COMMIT"));
             out.append('\n').append(TextTable.of(legend));
         }
-        for (Value fleet : fleets) {
-            for (String line :
-                    MaskingText.missing(fleet.at("revisionStatus").at("missingMasking"))) {
-                out.append("! %s: %s\n".formatted(ResponseFields.text(fleet, "fleet"), line));
+        for (FleetHistoryRowView fleet : fleets) {
+            for (String line : MaskingText.missing(fleet.revisionStatus().missingMasking())) {
+                out.append("! %s: %s\n".formatted(fleet.fleet(), line));
             }
         }
         return out.toString();
     }
 
     /** One sync can bring the commits of several teams, and the heading names only one. */
-    private static String cell(Value entry, String heading) {
-        String own = ResponseFields.text(entry, "title.label");
+    private static String cell(HistoryEntryView entry, String heading) {
+        String own = entry.title().label();
         return own.isEmpty() || own.equals(heading) ? state(entry) : state(entry) + " " + own;
     }
 
-    private static Optional<Value> entry(Value fleet, Value revision) {
-        return ResponseFields.list(fleet, "items").stream()
-                .filter(each -> each.at("title").at("revision").equals(revision.at("revision")))
+    private static Optional<HistoryEntryView> entry(
+            FleetHistoryRowView fleet, RevisionTitleView revision) {
+        return fleet.items().stream()
+                .filter(each -> each.title().revision().equals(revision.revision()))
                 .findFirst();
     }
 
     /** The latest {@code limit} entries, and every older one that is not replaced. */
-    public static String ofFleet(Value history, int limit) {
-        DescriptionBuilder out = new DescriptionBuilder(history);
-        out.field("Fleet", out.text("fleet"));
-        Value status = history.at("revisionStatus");
+    public static String ofFleet(FleetHistoryView history, int limit) {
+        DescriptionBuilder out = new DescriptionBuilder();
+        out.field("Fleet", history.fleet());
+        RevisionStatusView status = history.revisionStatus();
         addStatus(out, status);
-        List<Value> entries = out.list("items");
-        List<Value> shown =
+        List<HistoryEntryView> entries = history.items();
+        List<HistoryEntryView> shown =
                 IntStream.range(0, entries.size())
                         .filter(index ->
                                 index < limit || !state(entries.get(index)).equals("replaced"))
                         .mapToObj(entries::get)
                         .toList();
-        Set<List<String>> printed = new HashSet<>(explanation(status.at("reason")));
+        Set<List<String>> printed = new HashSet<>(explanation(status.reason()));
         List<String> lines = new ArrayList<>();
-        for (Value entry : shown) {
+        for (HistoryEntryView entry : shown) {
             lines.addAll(heading(entry));
             if (!state(entry).equals("replaced") && !state(entry).equals("running")) {
-                explanation(entry.at("reason")).stream()
+                explanation(entry.reason()).stream()
                         .filter(printed::add)
                         .flatMap(List::stream)
                         .forEach(line -> lines.add("  " + line));
@@ -95,15 +103,15 @@ public final class HistoryDescription {
     }
 
     /** One line, and one more for each commit if the entry has several. */
-    private static List<String> heading(Value entry) {
-        String label = ResponseFields.text(entry, "title.label");
-        String state = Terms.words(ResponseFields.text(entry, "commitState"));
+    private static List<String> heading(HistoryEntryView entry) {
+        String label = entry.title().label();
+        String state = Terms.words(entry.commitState());
         String heading =
                 "%s, %s, synced %s"
                         .formatted(
                                 label,
                                 state.isEmpty() ? state(entry) : state,
-                                Durations.ago(ResponseFields.text(entry, "syncedAt")));
+                                Durations.ago(entry.syncedAt()));
         List<String> commits = commits(entry);
         return commits.size() == 1 && commits.getFirst().startsWith(label)
                 ? List.of(heading + ":" + commits.getFirst().substring(label.length()))
@@ -111,70 +119,61 @@ public final class HistoryDescription {
     }
 
     /** The parts of a reason, each of which the output has only once. */
-    private static List<List<String>> explanation(Value reason) {
-        Value next = reason.at("next");
+    private static List<List<String>> explanation(HistoryReasonView reason) {
+        NextStepView next = reason.next();
         Stream<List<String>> advice =
-                ResponseFields.text(next, "kind").equals("question")
-                        ? ResponseFields.list(next, "answers").stream().map(NextStepText::answer)
+                next.kind().equals("question")
+                        ? next.answers().stream().map(NextStepText::answer)
                         : Stream.of(NextStepText.unlessWaiting(next));
         return Stream.concat(
                         Stream.concat(
-                                        Stream.of("Reason: " + ResponseFields.text(reason, "text")),
+                                        Stream.of("Reason: " + reason.text()),
                                         details(reason).stream())
                                 .map(List::of),
                         advice)
                 .toList();
     }
 
-    /** Adds a {@code RevisionStatus}; nothing if the server sent none. */
-    static void addStatus(DescriptionBuilder out, Value status) {
-        ResponseFields.list(status, "warnings")
-                .forEach(each -> out.field("Warning", WarningText.text(each)));
+    /** Adds nothing if the server sent no status. */
+    static void addStatus(DescriptionBuilder out, RevisionStatusView status) {
+        status.warnings().forEach(each -> out.field("Warning", WarningText.text(each)));
         out.field(
-                "Running",
-                ResponseFields.text(status, "running.subject"),
-                DescriptionBuilder.around("by %s", ResponseFields.text(status, "running.author")));
-        out.field("Git", ResponseFields.text(status, "text"));
-        out.lines("Compared with Git", MaskingText.missing(status.at("missingMasking")));
-        out.lines("Details", details(status.at("reason")));
-        out.next(status.at("reason").at("next"));
+                "Running", status.running().subject(), around("by %s", status.running().author()));
+        out.field("Git", status.text());
+        out.lines("Compared with Git", MaskingText.missing(status.missingMasking()));
+        out.lines("Details", details(status.reason()));
+        out.next(status.reason().next());
     }
 
     /** A revision that runs with a known problem has the code of its reason behind it. */
-    private static String state(Value entry) {
-        String state = Terms.words(ResponseFields.text(entry, "state"));
-        return (state.equals("running") && !entry.at("well").equals(Value.of(true)))
-                ? "running (%s)".formatted(Terms.words(ResponseFields.text(entry, "reason.code")))
+    private static String state(HistoryEntryView entry) {
+        String state = Terms.words(entry.state());
+        return (state.equals("running") && !entry.well())
+                ? "running (%s)".formatted(Terms.words(entry.reason().code()))
                 : state;
     }
 
     /** Without the revisions of a directory, which have only a hash. */
-    private static List<String> commits(Value entry) {
-        List<Value> commits = ResponseFields.list(entry, "commits");
+    private static List<String> commits(HistoryEntryView entry) {
         List<String> lines =
                 new ArrayList<>(
-                        CommitLines.of(
-                                commits.stream()
+                        CommitLines.ofTitles(
+                                entry.commits().stream()
                                         .filter(each ->
-                                                !ResponseFields.text(each, "author").isEmpty()
-                                                        || !ResponseFields.text(each, "subject")
-                                                                .isEmpty())
+                                                !each.author().isEmpty()
+                                                        || !each.subject().isEmpty())
                                         .toList()));
-        long others = ResponseFields.number(entry, "commitCount") - commits.size();
+        long others = entry.commitCount() - entry.commits().size();
         if (others > 0 && !lines.isEmpty()) {
             lines.add("and " + Plural.of(others, "earlier commit"));
         }
         return lines;
     }
 
-    private static List<String> details(Value reason) {
-        List<String> lines = new ArrayList<>(reason.at("details").textsOrEmpty());
-        lines.add(
-                DescriptionBuilder.around(
-                        "hosts: %s", String.join(", ", reason.at("hosts").textsOrEmpty())));
-        lines.add(
-                DescriptionBuilder.around(
-                        "time left: %s", Durations.until(ResponseFields.text(reason, "until"))));
+    private static List<String> details(HistoryReasonView reason) {
+        List<String> lines = new ArrayList<>(reason.details());
+        lines.add(around("hosts: %s", String.join(", ", reason.hosts())));
+        lines.add(around("time left: %s", Durations.until(reason.until())));
         lines.removeIf(String::isEmpty);
         return lines;
     }

@@ -1,8 +1,11 @@
 package dev.myriarch.myrctl.view;
 
+import static dev.myriarch.myrctl.cli.OutputText.plain;
+
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.AgentLogEntryView;
+import dev.myriarch.platform.gen.view.SampledRecordView;
+import dev.myriarch.platform.gen.view.ViewValues;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -17,41 +20,36 @@ public final class LogLine {
 
     private LogLine() {}
 
-    public static String of(Value entry) {
-        String component = ResponseFields.text(entry, "componentId");
-        long count = ResponseFields.number(entry, "count");
-        return OutputText.plain(
+    public static String of(AgentLogEntryView entry) {
+        String component = entry.componentId();
+        long count = entry.count();
+        return plain(
                 "%s %-7s %s%s%s"
                         .formatted(
-                                seconds(entry, "time"),
-                                ResponseFields.text(entry, "severity"),
+                                seconds(entry.time()),
+                                entry.severity(),
                                 component.isEmpty()
                                         ? ""
-                                        : "[%s %s] "
-                                                .formatted(
-                                                        ResponseFields.text(entry, "componentKind"),
-                                                        component),
-                                ResponseFields.text(entry, "message")
-                                        .strip()
-                                        .replaceAll("[\\t\\r\\n]+", " "),
+                                        : "[%s %s] ".formatted(entry.componentKind(), component),
+                                entry.message().strip().replaceAll("[\\t\\r\\n]+", " "),
                                 count > 1
                                         ? " (%d times since %s)"
-                                                .formatted(count, seconds(entry, "firstTime"))
+                                                .formatted(count, seconds(entry.firstTime()))
                                         : ""));
     }
 
     /** A line of a debug log, with its attributes but not their place in the collector's source. */
-    public static String ofRecord(Value item) {
-        Value record = item.at("record");
-        Map<String, String> scope = attributes(item.at("scope"));
+    public static String ofRecord(SampledRecordView item) {
+        Value record = item.record();
+        Map<String, String> scope = attributes(item.scope());
         String component = scope.getOrDefault("otelcol.component.id", "");
-        long nanos = Long.parseUnsignedLong(ResponseFields.text(record, "timeUnixNano"));
+        long nanos = Long.parseUnsignedLong(ViewValues.text(record.at("timeUnixNano")));
         StringBuilder line =
                 new StringBuilder(
                         "%s %-5s "
                                 .formatted(
                                         MILLIS.format(Instant.EPOCH.plusNanos(nanos)),
-                                        ResponseFields.text(record, "severityText")));
+                                        ViewValues.text(record.at("severityText"))));
         if (!component.isEmpty()) {
             line.append(
                     "[%s %s] "
@@ -65,13 +63,13 @@ public final class LogLine {
                         line.append(' ').append(key).append('=').append(value);
                     }
                 });
-        return OutputText.plain(line.toString().replaceAll("[\\t\\r\\n]+", " "));
+        return plain(line.toString().replaceAll("[\\t\\r\\n]+", " "));
     }
 
     private static Map<String, String> attributes(Value owner) {
         Map<String, String> attributes = new LinkedHashMap<>();
         for (Value pair : owner.at("attributes").elementsOrEmpty()) {
-            attributes.put(ResponseFields.text(pair, "key"), text(pair.at("value")));
+            attributes.put(ViewValues.text(pair.at("key")), text(pair.at("value")));
         }
         return attributes;
     }
@@ -84,13 +82,13 @@ public final class LogLine {
                     .toList()
                     .toString();
         }
-        return value.entriesOrEmpty().keySet().stream()
+        return value.entriesOrEmpty().values().stream()
                 .findFirst()
-                .map(type -> ResponseFields.text(value, type))
+                .map(ViewValues::text)
                 .orElse("");
     }
 
-    private static String seconds(Value entry, String path) {
-        return ResponseFields.text(entry, path).replaceFirst("\\.\\d+Z$", "Z");
+    private static String seconds(String time) {
+        return time.replaceFirst("\\.\\d+Z$", "Z");
     }
 }

@@ -1,11 +1,11 @@
 package dev.myriarch.myrctl.view;
 
 import dev.myriarch.lib.base.Plural;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.DiffText;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.report.Markdown;
+import dev.myriarch.platform.gen.view.GitOpsPlanFleetView;
+import dev.myriarch.platform.gen.view.RolloutChangeView;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -45,14 +45,14 @@ public final class PlanDiffs {
         this.detail = detail;
     }
 
-    public String text(Value fleet) {
+    public String text(GitOpsPlanFleetView fleet) {
         return print(
                 fleet,
                 diff -> DiffText.header(diff.agents()) + lines(diff),
                 reference -> "    " + reference + "\n");
     }
 
-    public String markdown(Value fleet) {
+    public String markdown(GitOpsPlanFleetView fleet) {
         return print(
                 fleet,
                 diff ->
@@ -63,7 +63,8 @@ public final class PlanDiffs {
                 reference -> "\n" + Markdown.escaped(reference) + "\n");
     }
 
-    private String print(Value fleet, Function<Diff, String> block, UnaryOperator<String> line) {
+    private String print(
+            GitOpsPlanFleetView fleet, Function<Diff, String> block, UnaryOperator<String> line) {
         if (detail == Detail.NONE) {
             return "";
         }
@@ -80,7 +81,7 @@ public final class PlanDiffs {
                                         .formatted(Plural.of(diff.agents(), "agent"), place)));
             }
         }
-        String name = OutputText.plain(ResponseFields.text(fleet, "name"));
+        String name = OutputText.plain(fleet.name());
         for (int index = 0; index < own.size(); index++) {
             Diff diff = own.get(index);
             out.append(block.apply(diff));
@@ -94,10 +95,10 @@ public final class PlanDiffs {
         return out.toString();
     }
 
-    private static Collection<Diff> distinct(Value fleet) {
+    private static Collection<Diff> distinct(GitOpsPlanFleetView fleet) {
         Map<String, Diff> diffs = new LinkedHashMap<>();
-        for (Value change : ResponseFields.list(fleet, "changes")) {
-            Diff diff = new Diff(DiffText.hunks(change), ResponseFields.number(change, "agents"));
+        for (RolloutChangeView change : fleet.changes()) {
+            Diff diff = new Diff(DiffText.hunks(change), change.agents());
             diffs.merge(key(diff), diff, Diff::plus);
         }
         return diffs.values();

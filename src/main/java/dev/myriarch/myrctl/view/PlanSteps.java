@@ -3,7 +3,9 @@ package dev.myriarch.myrctl.view;
 import dev.myriarch.delivery.rollout.graph.StepChange;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.RolloutChangeView;
+import dev.myriarch.platform.gen.view.StepChangeView;
+import dev.myriarch.platform.gen.view.View;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,19 +22,19 @@ public final class PlanSteps {
 
     private PlanSteps() {}
 
-    /** The formatter for a command that has {@code --dry-run}; on a terminal, steps come first. */
-    public static Function<Value, String> first(CliContext cli, Function<Value, String> formatter) {
+    /** The plan of a command that has {@code --dry-run}; on a terminal, steps come first. */
+    public static <T extends View> String first(
+            CliContext cli, T plan, Function<Value, T> view, Function<T, String> formatter) {
         return cli.hasPerson()
-                ? plan ->
-                        summary(plan).text("--dry-run --output json")
-                                + TerminalText.subjectsFirst(
-                                        cli, plan, formatter.apply(folded(plan)))
-                : formatter;
+                ? summary(plan).text("--dry-run --output json")
+                        + TerminalText.subjectsFirst(
+                                cli, plan.raw(), formatter.apply(view.apply(folded(plan.raw()))))
+                : formatter.apply(plan);
     }
 
-    public static StepSummary summary(Value plan) {
+    public static StepSummary summary(View plan) {
         var summary = new StepSummary();
-        collect(plan, "", summary);
+        collect(plan.raw(), "", summary);
         return summary;
     }
 
@@ -40,7 +42,7 @@ public final class PlanSteps {
         if (hasSteps(value)) {
             summary.add(
                     fleet,
-                    ResponseFields.list(value, STEPS).stream().map(PlanSteps::step).toList());
+                    new RolloutChangeView(value).steps().stream().map(PlanSteps::step).toList());
         }
         value.elementsOrEmpty().forEach(each -> collect(each, fleet, summary));
         // A fleet of a GitOps plan has a name; the plan of an action has a fleet.
@@ -48,23 +50,23 @@ public final class PlanSteps {
         value.entriesOrEmpty().values().forEach(each -> collect(each, own, summary));
     }
 
-    private static StepChange step(Value step) {
+    private static StepChange step(StepChangeView step) {
         return new StepChange(
-                switch (ResponseFields.text(step, "kind")) {
+                switch (step.kind()) {
                     case "added" -> StepChange.Kind.ADDED;
                     case "removed" -> StepChange.Kind.REMOVED;
                     default -> StepChange.Kind.CHANGED;
                 },
-                ResponseFields.text(step, "pipeline"),
-                ResponseFields.text(step, "name"),
-                ResponseFields.text(step, "use"),
-                text(step, "previousUse"),
-                ResponseFields.list(step, "arguments").stream()
+                step.pipeline(),
+                step.name(),
+                step.use(),
+                Optional.of(step.previousUse()).filter(_ -> step.previousUseIsPresent()),
+                step.arguments().stream()
                         .map(each ->
                                 new StepChange.Argument(
-                                        ResponseFields.text(each, "name"),
-                                        text(each, "from"),
-                                        text(each, "to")))
+                                        each.name(),
+                                        Optional.of(each.from()).filter(_ -> each.fromIsPresent()),
+                                        Optional.of(each.to()).filter(_ -> each.toIsPresent())))
                         .toList());
     }
 

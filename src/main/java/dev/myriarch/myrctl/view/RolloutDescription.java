@@ -1,7 +1,14 @@
 package dev.myriarch.myrctl.view;
 
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import static dev.myriarch.myrctl.view.DescriptionBuilder.around;
+
+import dev.myriarch.platform.gen.view.FleetCommitView;
+import dev.myriarch.platform.gen.view.RolloutCountsView;
+import dev.myriarch.platform.gen.view.RolloutDeclarationView;
+import dev.myriarch.platform.gen.view.RolloutSummaryView;
+import dev.myriarch.platform.gen.view.RolloutTargetView;
+import dev.myriarch.platform.gen.view.RolloutView;
+import dev.myriarch.platform.gen.view.RolloutWaveView;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,89 +20,93 @@ public final class RolloutDescription {
     /**
      * @param failed the first targets that failed
      */
-    public static String of(Value rollout, List<Value> failed) {
-        DescriptionBuilder out = new DescriptionBuilder(rollout);
+    public static String of(RolloutView rollout, List<RolloutTargetView> failed) {
+        DescriptionBuilder out = new DescriptionBuilder();
         RolloutVerdict verdict = new RolloutVerdict(rollout);
-        out.field("ID", out.text("id"));
-        out.field("Fleet", out.text("fleetName"));
-        out.field("Kind", kind(rollout), out.text("expedited").equals("true") ? "expedited" : "");
-        out.field("Commit", commit(rollout), out.phrase("by %s", "causedBy.author"));
-        out.field("From", ShortId.ofHash(out.text("fromRef")));
-        out.field("To", ShortId.ofHash(out.text("toRef")), out.text("description"));
-        out.field("Policy", out.text("policyName"));
-        String creator = out.text("createdByName").isEmpty() ? "createdBy" : "createdByName";
+        out.field("ID", rollout.id());
+        out.field("Fleet", rollout.fleetName());
+        out.field("Kind", kind(summary(rollout)), rollout.expedited() ? "expedited" : "");
+        out.field("Commit", commit(summary(rollout)), around("by %s", rollout.causedBy().author()));
+        out.field("From", ShortId.ofHash(rollout.fromRef()));
+        out.field("To", ShortId.ofHash(rollout.toRef()), rollout.description());
+        out.field("Policy", rollout.policyName());
+        String creator =
+                rollout.createdByName().isEmpty() ? rollout.createdBy() : rollout.createdByName();
         out.field(
                 "Created",
-                Durations.ago(out.text("createdAt")),
-                out.phrase("by %s", creator),
-                out.text("requestReason"));
-        out.field("Finished", Durations.ago(out.text("finishedAt")));
-        out.field("Status", Terms.rollout(out.text("status")));
+                Durations.ago(rollout.createdAt()),
+                around("by %s", creator),
+                rollout.requestReason());
+        out.field("Finished", Durations.ago(rollout.finishedAt()));
+        out.field("Status", Terms.rollout(rollout.status()));
         out.field(
                 "Reason",
-                out.text("statusReason").equals(out.text("waiting.text"))
+                rollout.statusReason().equals(rollout.waiting().text())
                         ? ""
-                        : verdict.withReferences(out.text("statusReason")));
+                        : verdict.withReferences(rollout.statusReason()));
         out.field(
                 "Agents",
-                progress(rollout) + " done",
-                out.phrase("%s failed", "counts.failed"),
-                out.phrase("%s skipped", "counts.skipped"),
-                out.phrase("%s rolled back", "counts.rolledBack"));
-        out.field("Volume", out.text("volume.text"));
-        out.field("Not checked", out.text("dataFlowNotChecked"));
+                progress(rollout.counts()) + " done",
+                around("%s failed", rollout.counts().failedText()),
+                around("%s skipped", rollout.counts().skippedText()),
+                around("%s rolled back", rollout.counts().rolledBackText()));
+        out.field("Volume", rollout.volume().text());
+        out.field("Not checked", rollout.dataFlowNotChecked());
         out.field(
-                "Most common error", verdict.withReferences(out.text("failures.mostCommonError")));
-        out.field("Waiting", verdict.withReferences(out.text("waiting.text")));
-        out.field("Next", out.list("next.answers").isEmpty() ? out.text("waiting.next") : "");
-        out.field("Watched for regressions", watch(out.text("analysis.watchedUntil")));
-        List<Value> commits = out.list("commits");
+                "Most common error", verdict.withReferences(rollout.failures().mostCommonError()));
+        out.field("Waiting", verdict.withReferences(rollout.waiting().text()));
+        out.field("Next", rollout.next().answers().isEmpty() ? rollout.waiting().next() : "");
+        out.field("Watched for regressions", watch(rollout.analysis().watchedUntil()));
+        List<FleetCommitView> commits = rollout.commits();
         out.lines("Commits", commits.size() > 1 ? CommitLines.of(commits) : List.of());
         out.table(
                 "Declared effects",
-                out.list("declarations"),
-                Column.of("KIND", "kind"),
-                Column.of("COMPONENT", "component"),
-                Column.of("SIGNAL", "signal"),
-                new Column("EFFECT", RolloutDescription::declaredEffect),
-                new Column(
-                        "FILE",
-                        each ->
-                                ResponseFields.text(each, "file")
-                                        + ":"
-                                        + ResponseFields.text(each, "line")));
-        List<Value> waves = out.list("waves");
+                rollout.declarations(),
+                Column.of("KIND", row -> row.kind()),
+                Column.of("COMPONENT", row -> row.component()),
+                Column.of("SIGNAL", row -> row.signal()),
+                Column.of("EFFECT", RolloutDescription::declaredEffect),
+                Column.of("FILE", each -> each.file() + ":" + each.lineText()));
+        List<RolloutWaveView> waves = rollout.waves();
         out.table(
                 "Waves",
                 waves,
-                Column.of("NAME", "name"),
-                Column.of("STATUS", "status", status -> Terms.wave(status, out.text("status"))),
-                new Column("DONE", RolloutDescription::progress),
-                Column.of("FAILED", "counts.failed"),
-                Column.of("SKIPPED", "counts.skipped"),
-                Column.of("APPROVED BY", "approvedByName"));
+                Column.of("NAME", row -> row.name()),
+                Column.of(
+                        "STATUS",
+                        row -> row.status(),
+                        status -> Terms.wave(status, rollout.status())),
+                Column.of("DONE", row -> progress(row.counts())),
+                Column.of("FAILED", row -> row.counts().failedText()),
+                Column.of("SKIPPED", row -> row.counts().skippedText()),
+                Column.of("APPROVED BY", row -> row.approvedByName()));
         out.lines(
                 "Checks",
                 waves.stream()
                         // The checks of a wave without agents never run, so they are not pending.
-                        .filter(wave -> !ResponseFields.text(wave, "status").equals("skipped"))
+                        .filter(wave -> !wave.status().equals("skipped"))
                         .flatMap(wave -> checks(wave).stream())
                         .map(verdict::withReferences)
                         .toList());
         out.table(
                 "Failed agents",
                 failed,
-                Column.of("HOST", "hostname"),
-                Column.of("ID", "agentId", ShortId::of),
-                Column.of("ERROR", "lastError", verdict::withReferences));
+                Column.of("HOST", row -> row.hostname()),
+                Column.of("ID", row -> row.agentId(), ShortId::of),
+                Column.of("ERROR", row -> row.lastError(), verdict::withReferences));
         out.table(
                 "Newly needed on the hosts",
-                out.list("newReferences"),
-                Column.of("REFERENCE", "reference"),
-                Column.of("AGENTS", "agents"));
-        out.issues("warnings");
+                rollout.newReferences(),
+                Column.of("REFERENCE", row -> row.reference()),
+                Column.of("AGENTS", row -> row.agentsText()));
+        out.issues(rollout.warnings());
         String lead = verdict.text();
         return lead.isEmpty() ? out.toString() : lead + "\n" + out;
+    }
+
+    /** The fields that a list of rollouts has too. */
+    public static RolloutSummaryView summary(RolloutView rollout) {
+        return new RolloutSummaryView(rollout.raw());
     }
 
     /** Empty once the watch has ended. */
@@ -108,71 +119,55 @@ public final class RolloutDescription {
      * {@code revert} and {@code restart} and the host packages are kinds for users, but not in the
      * API.
      */
-    public static String kind(Value rollout) {
-        String hostPackage = ResponseFields.text(rollout, "hostPackage");
+    public static String kind(RolloutSummaryView rollout) {
+        String hostPackage = rollout.hostPackage();
         if (!hostPackage.isEmpty()) {
             return hostPackage;
         }
-        String purpose = ResponseFields.text(rollout, "purpose");
-        return purpose.equals("revert") || purpose.equals("restart")
-                ? purpose
-                : ResponseFields.text(rollout, "kind");
+        String purpose = rollout.purpose();
+        return purpose.equals("revert") || purpose.equals("restart") ? purpose : rollout.kind();
     }
 
     /** The hash and subject of the commit that started a rollout; empty if none did. */
-    public static String commit(Value rollout) {
-        return (ShortId.ofHash(ResponseFields.text(rollout, "causedBy.sha"))
-                        + " "
-                        + ResponseFields.text(rollout, "causedBy.subject"))
+    public static String commit(RolloutSummaryView rollout) {
+        return (ShortId.ofHash(rollout.causedBy().sha()) + " " + rollout.causedBy().subject())
                 .strip();
     }
 
     /** Of a rollout or a wave. */
-    static String progress(Value counted) {
-        return ResponseFields.number(counted, "counts.succeeded")
-                + "/"
-                + ResponseFields.number(counted, "counts.total");
+    static String progress(RolloutCountsView counts) {
+        return counts.succeeded() + "/" + counts.total();
     }
 
-    private static List<String> checks(Value wave) {
+    private static List<String> checks(RolloutWaveView wave) {
         List<String> lines = new ArrayList<>();
-        if (ResponseFields.at(wave, "dataFlow").isPresent()) {
-            lines.add(check(wave, "data flow", wave.at("dataFlow")));
+        if (wave.dataFlow().isPresent()) {
+            lines.add(check(wave, "data flow", wave.dataFlow().state(), wave.dataFlow().text()));
         }
-        ResponseFields.list(wave, "checks")
+        wave.checks()
                 .forEach(
-                        check -> lines.add(check(wave, ResponseFields.text(check, "name"), check)));
+                        check -> lines.add(check(wave, check.name(), check.state(), check.text())));
         return lines;
     }
 
-    private static String check(Value wave, String name, Value check) {
+    private static String check(RolloutWaveView wave, String name, String state, String text) {
         return "wave %s, %s: %s%s"
-                .formatted(
-                        ResponseFields.text(wave, "name"),
-                        name,
-                        Terms.words(ResponseFields.text(check, "state")),
-                        DescriptionBuilder.around(": %s", ResponseFields.text(check, "text")));
+                .formatted(wave.name(), name, Terms.words(state), around(": %s", text));
     }
 
-    private static String bound(Value declaration, String field) {
-        return BigDecimal.valueOf(ResponseFields.decimal(declaration, field))
-                .stripTrailingZeros()
-                .toPlainString();
+    private static String bound(double factor) {
+        return BigDecimal.valueOf(factor).stripTrailingZeros().toPlainString();
     }
 
-    private static String declaredEffect(Value declaration) {
-        String effect = ResponseFields.text(declaration, "effect");
+    private static String declaredEffect(RolloutDeclarationView declaration) {
+        String effect = declaration.effect();
         return switch (effect) {
-            case "factor" -> "factor " + ResponseFields.text(declaration, "factor");
+            case "factor" -> "factor " + declaration.factorText();
             case "between" ->
                     "between %s and %s"
                             .formatted(
-                                    bound(declaration, "minFactor"),
-                                    bound(declaration, "maxFactor"));
-            default ->
-                    declaration.at("mayBeIdle").equals(Value.of(true))
-                            ? effect + ", may be idle"
-                            : effect;
+                                    bound(declaration.minFactor()), bound(declaration.maxFactor()));
+            default -> declaration.mayBeIdle() ? effect + ", may be idle" : effect;
         };
     }
 }

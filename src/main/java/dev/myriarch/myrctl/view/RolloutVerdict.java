@@ -1,9 +1,12 @@
 package dev.myriarch.myrctl.view;
 
 import dev.myriarch.lib.base.Plural;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.AnalysisFindingView;
+import dev.myriarch.platform.gen.view.ChangedHostsView;
+import dev.myriarch.platform.gen.view.DroppedByRestartsView;
+import dev.myriarch.platform.gen.view.RolledBackHostsView;
+import dev.myriarch.platform.gen.view.RolloutView;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,23 +28,21 @@ public final class RolloutVerdict {
     private static final List<String> UNFINISHED =
             List.of("paused", "failed", "aborted", "rolling_back", "rolled_back");
 
-    private final Value rollout;
-    private final List<Value> open;
+    private final RolloutView rollout;
+    private final String kind;
+    private final List<AnalysisFindingView> open;
 
-    public RolloutVerdict(Value rollout) {
+    public RolloutVerdict(RolloutView rollout) {
         this.rollout = rollout;
+        kind = RolloutDescription.kind(RolloutDescription.summary(rollout));
         open =
-                ResponseFields.list(rollout, "analysis.findings").stream()
-                        .filter(each -> !isAccepted(each))
+                rollout.analysis().findings().stream()
+                        .filter(each -> !each.acceptedAtIsPresent())
                         .toList();
     }
 
-    private static boolean isAccepted(Value finding) {
-        return ResponseFields.at(finding, "acceptedAt").isPresent();
-    }
-
     /** The findings that no operator has accepted, the most severe first. */
-    public List<Value> open() {
+    public List<AnalysisFindingView> open() {
         return open;
     }
 
@@ -60,88 +61,89 @@ public final class RolloutVerdict {
         return text(List.of());
     }
 
-    private String text(List<Value> findings) {
+    private String text(List<AnalysisFindingView> findings) {
         List<String> lines = new ArrayList<>();
-        if (ResponseFields.at(rollout, "analysis").isPresent()) {
+        if (rollout.analysis().isPresent()) {
             lines.add("Verdict: " + headline());
         }
         for (int index = 0; index < findings.size(); index++) {
-            lines.add("Finding %d: %s".formatted(index + 1, field(findings.get(index), "text")));
+            lines.add("Finding %d: %s".formatted(index + 1, findings.get(index).text()));
             FindingDescription.of(rollout, findings.get(index))
                     .lines()
                     .forEach(line -> lines.add("  " + line));
         }
-        for (Value finding : ResponseFields.list(rollout, "analysis.findings")) {
-            if (isAccepted(finding)) {
-                String name = field(finding, "acceptedByName");
+        for (AnalysisFindingView finding : rollout.analysis().findings()) {
+            if (finding.acceptedAtIsPresent()) {
+                String name = finding.acceptedByName();
                 lines.add(
                         "Accepted by %s: %s"
                                 .formatted(
-                                        name.isEmpty() ? field(finding, "acceptedBy") : name,
+                                        name.isEmpty() ? finding.acceptedBy() : name,
                                         acceptedText(finding)));
             }
         }
-        for (String part : rollout.at("analysis").at("unproven").textsOrEmpty()) {
-            if (open.stream().noneMatch(each -> field(each, "text").endsWith(part))) {
+        for (String part : rollout.analysis().unproven()) {
+            if (open.stream().noneMatch(each -> each.text().endsWith(part))) {
                 lines.add("Unproven: " + part);
             }
         }
-        rollout.at("analysis")
-                .at("notChecked")
-                .textsOrEmpty()
-                .forEach(what -> lines.add("Not checked: " + what));
-        ResponseFields.at(rollout, "rolledBackAfterFailure")
-                .map(FindingDescription::hosts)
-                .ifPresent(hosts -> lines.add("Returned to the previous configuration: " + hosts));
-        if (ResponseFields.at(rollout, "stillChanged").isPresent()) {
+        rollout.analysis().notChecked().forEach(what -> lines.add("Not checked: " + what));
+        RolledBackHostsView returned = rollout.rolledBackAfterFailure();
+        if (returned.isPresent()) {
+            lines.add(
+                    "Returned to the previous configuration: "
+                            + FindingDescription.hosts(returned.hosts(), returned.agents()));
+        }
+        if (rollout.stillChanged().isPresent()) {
             lines.add(stillChanged());
         }
-        if (RolloutDescription.kind(rollout).equals("secrets")
-                && UNFINISHED.contains(field(rollout, "status"))) {
+        if (kind.equals("secrets") && UNFINISHED.contains(rollout.status())) {
             lines.add(
                     "Hosts installed during this rollout keep its value, also after a rollback: see \"myrctl get host-secrets\"");
         }
-        ResponseFields.at(rollout, "droppedByRestarts")
-                .map(each ->
-                        "Dropped by restarts: %s, on %s"
-                                .formatted(field(each, "text"), FindingDescription.hosts(each)))
-                .ifPresent(lines::add);
+        DroppedByRestartsView dropped = rollout.droppedByRestarts();
+        if (dropped.isPresent()) {
+            lines.add(
+                    "Dropped by restarts: %s, on %s"
+                            .formatted(
+                                    dropped.text(),
+                                    FindingDescription.hosts(dropped.hosts(), dropped.agents())));
+        }
         if (has("regression")) {
             lines.add("Preceded by: " + cause());
         }
-        lines.addAll(NextStepText.unlessWaiting(rollout.at("next")));
+        lines.addAll(NextStepText.unlessWaiting(rollout.next()));
         return lines.stream()
                 .map(line -> OutputText.plain(line) + "\n")
                 .collect(Collectors.joining());
     }
 
     /** An accepted failure is also listed as open, for as long as its hosts count as failed. */
-    private String acceptedText(Value accepted) {
+    private String acceptedText(AnalysisFindingView accepted) {
         boolean stillFails =
                 open.stream()
                         .anyMatch(each ->
-                                field(each, "severity").equals("fail")
-                                        && field(each, "id").equals(field(accepted, "id")));
-        return field(accepted, "text")
+                                each.severity().equals("fail") && each.id().equals(accepted.id()));
+        return accepted.text()
                 + (stillFails ? "; the finding stays open until the failed hosts are retried" : "");
     }
 
     /** Equal for two verdicts that differ only in ages and measured values. */
     public List<?> identity() {
         return List.of(
-                field(rollout, "analysis.result"),
+                rollout.analysis().result(),
                 findingsIdentity(),
-                NextStepText.unlessWaiting(rollout.at("next")),
-                field(rollout, "analysis.unproven"),
-                rollout.at("analysis").at("notChecked").textsOrEmpty().size(),
-                field(rollout, "stillChanged.agents"),
-                field(rollout, "droppedByRestarts.text"),
-                field(rollout, "rolledBackAfterFailure.agents"));
+                NextStepText.unlessWaiting(rollout.next()),
+                String.join(", ", rollout.analysis().unproven()),
+                rollout.analysis().notChecked().size(),
+                rollout.stillChanged().agentsText(),
+                rollout.droppedByRestarts().text(),
+                rollout.rolledBackAfterFailure().agentsText());
     }
 
     /** The part of {@link #identity} that stands for the open findings. */
     public List<String> findingsIdentity() {
-        return open.stream().map(each -> field(each, "id") + field(each, "agents")).toList();
+        return open.stream().map(each -> each.id() + each.agentsText()).toList();
     }
 
     /**
@@ -151,7 +153,7 @@ public final class RolloutVerdict {
     public String withReferences(String text) {
         String shortened = text;
         for (int index = 0; index < open.size(); index++) {
-            String finding = field(open.get(index), "text");
+            String finding = open.get(index).text();
             String pattern =
                     Arrays.stream(finding.split(NUMBER, -1))
                             .map(Pattern::quote)
@@ -160,8 +162,7 @@ public final class RolloutVerdict {
             String reference = "finding " + (index + 1);
             if (shortened.contains(finding)) {
                 shortened = finding.isEmpty() ? shortened : shortened.replace(finding, reference);
-            } else if (open.stream().filter(each -> field(each, "text").matches(pattern)).count()
-                    == 1) {
+            } else if (open.stream().filter(each -> each.text().matches(pattern)).count() == 1) {
                 shortened = shortened.replaceAll(pattern, Matcher.quoteReplacement(reference));
             }
         }
@@ -170,51 +171,45 @@ public final class RolloutVerdict {
 
     private String headline() {
         if (open.isEmpty()) {
-            return field(rollout, "analysis.result") + ", " + field(rollout, "analysis.text");
+            return rollout.analysis().result() + ", " + rollout.analysis().text();
         }
         String findings = Plural.of(open.size(), "open finding");
         if (has("regression")) {
             return "regression after the rollout completed, " + findings;
         }
-        boolean asks = !hasFailure() && !GIVEN_UP.contains(field(rollout, "status"));
+        boolean asks = !hasFailure() && !GIVEN_UP.contains(rollout.status());
         return (asks ? "needs a decision, " : "failed, ") + findings;
     }
 
     private boolean has(String severity) {
-        return open.stream().anyMatch(each -> field(each, "severity").equals(severity));
+        return open.stream().anyMatch(each -> each.severity().equals(severity));
     }
 
     private String stillChanged() {
-        Value changed = rollout.at("stillChanged");
+        ChangedHostsView changed = rollout.stillChanged();
         // In a revert, "the change" would be read as the one that it undoes.
-        boolean isRevert = RolloutDescription.kind(rollout).equals("revert");
-        if (!List.of("paused", "failed", "aborted").contains(field(rollout, "status"))) {
+        boolean isRevert = kind.equals("revert");
+        if (!List.of("paused", "failed", "aborted").contains(rollout.status())) {
             return (isRevert
                             ? "Failed with the earlier revision: "
                             : "Failed, and still running the change: ")
-                    + FindingDescription.hosts(changed);
+                    + FindingDescription.hosts(changed.hosts(), changed.agents());
         }
-        long failed = ResponseFields.number(changed, "failedAgents");
+        long failed = changed.failedAgents();
         return (isRevert ? "Reached by the undo: " : "Still running the change: ")
-                + (ResponseFields.number(changed, "agents") == 0
+                + (changed.agents() == 0
                         ? "no host"
-                        : FindingDescription.hosts(changed)
+                        : FindingDescription.hosts(changed.hosts(), changed.agents())
                                 + (failed == 0 ? "" : " (%d failed)".formatted(failed)));
     }
 
     private String cause() {
-        String commit = RolloutDescription.commit(rollout);
+        String commit = RolloutDescription.commit(RolloutDescription.summary(rollout));
         if (!commit.isEmpty()) {
             return "commit "
                     + commit
-                    + DescriptionBuilder.around(", by %s", field(rollout, "causedBy.author"));
+                    + DescriptionBuilder.around(", by %s", rollout.causedBy().author());
         }
-        return "the %s rollout to %s"
-                .formatted(
-                        RolloutDescription.kind(rollout), ShortId.ofHash(field(rollout, "toRef")));
-    }
-
-    private static String field(Value value, String path) {
-        return ResponseFields.text(value, path);
+        return "the %s rollout to %s".formatted(kind, ShortId.ofHash(rollout.toRef()));
     }
 }

@@ -11,7 +11,7 @@ import dev.myriarch.lib.otlp.SampleSummary;
 import dev.myriarch.lib.otlp.SampleSummary.Breakdown;
 import dev.myriarch.lib.otlp.SampleSummary.Row;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.SampledRecordView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -25,8 +25,8 @@ public final class SampleText {
     private SampleText() {}
 
     /** One line for a log record or a span, and one for a metric with all its data points. */
-    public static String record(OtlpSignal signal, Value item) {
-        Value request = OtlpRequests.of(signal, List.of(item)).getFirst();
+    public static String record(OtlpSignal signal, SampledRecordView item) {
+        Value request = OtlpRequests.of(signal, List.of(item.raw())).getFirst();
         List<Value> records = OtlpRecords.of(request, _ -> false);
         Value first = records.isEmpty() ? Value.emptyMapping() : records.getFirst();
         List<Value> parts =
@@ -37,7 +37,7 @@ public final class SampleText {
                     case METRICS ->
                             List.of(
                                     first.at("time"),
-                                    item.at("record").at("name"),
+                                    item.record().at("name"),
                                     records.size() == 1
                                                     && !(first.at("value") instanceof Value.Null)
                                             ? first.at("value")
@@ -46,7 +46,7 @@ public final class SampleText {
         Value attributes = records.size() == 1 ? first.at("attributes") : Value.ofNull();
         return "%8s  %s"
                 .formatted(
-                        ByteRates.size((double) ResponseFields.number(item, "bytes")),
+                        ByteRates.size((double) item.bytes()),
                         Stream.of(
                                         List.of(first.at("resource").at("service.name")),
                                         parts,

@@ -1,12 +1,14 @@
 package dev.myriarch.myrctl.view;
 
+import static dev.myriarch.myrctl.cli.OutputText.plain;
+import static dev.myriarch.myrctl.view.DescriptionBuilder.around;
+
 import dev.myriarch.fleet.gitops.model.PromotionOrder;
 import dev.myriarch.lib.base.GoDuration;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ShortRevision;
-import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.platform.gen.GitOpsPlanStageDto;
+import dev.myriarch.platform.gen.view.GitOpsPlanStageView;
+import dev.myriarch.platform.gen.view.PromotionStageView;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,9 +20,9 @@ public final class StageText {
     private StageText() {}
 
     /** In the form of a server's plan. A fleet without a sample agent can still have agents. */
-    public static List<Value> ofSamples(List<PromotionOrder.Step> steps) {
+    public static List<GitOpsPlanStageView> ofSamples(List<PromotionOrder.Step> steps) {
         return steps.stream()
-                .<Value>map(step ->
+                .map(step ->
                         GitOpsPlanStageDto.withStage(step.stage())
                                 .fleet(step.fleet())
                                 .after(step.after())
@@ -30,21 +32,21 @@ public final class StageText {
                                 .behindCommit(Optional.empty())
                                 .held(Optional.empty())
                                 .toValue())
+                .map(GitOpsPlanStageView::new)
                 .toList();
     }
 
     /** One line for the fleets of a plan's stage that start under the same condition. */
-    public static List<String> planned(List<Value> stages) {
+    public static List<String> planned(List<GitOpsPlanStageView> stages) {
         Map<List<String>, List<String>> fleets = new LinkedHashMap<>();
-        for (Value each : stages) {
+        for (GitOpsPlanStageView each : stages) {
             fleets.computeIfAbsent(
-                            List.of(ResponseFields.text(each, "stage"), condition(each)),
-                            _ -> new ArrayList<>())
-                    .add(ResponseFields.text(each, "fleet"));
+                            List.of(each.stageText(), condition(each)), _ -> new ArrayList<>())
+                    .add(each.fleet());
         }
         return fleets.entrySet().stream()
                 .map(group ->
-                        OutputText.plain(
+                        plain(
                                 "stage %s: %s%s"
                                         .formatted(
                                                 group.getKey().getFirst(),
@@ -53,43 +55,38 @@ public final class StageText {
                 .toList();
     }
 
-    private static String condition(Value stage) {
-        String soak = ResponseFields.text(stage, "soak");
-        List<String> after = stage.at("after").textsOrEmpty();
+    private static String condition(GitOpsPlanStageView stage) {
         String behind =
-                DescriptionBuilder.around(
+                around(
                         ", behind the waiting revision %s",
                         ShortRevision.withLabel(
-                                ResponseFields.text(stage, "behind"),
-                                ShortRevision.compact(ResponseFields.text(stage, "behindCommit"))));
-        String held = DescriptionBuilder.around("; held: %s", ResponseFields.text(stage, "held"));
-        if (after.isEmpty()) {
-            return behind.isEmpty() && !soak.isEmpty()
+                                stage.behind(), ShortRevision.compact(stage.behindCommit())));
+        String held = around("; held: %s", stage.held());
+        if (stage.after().isEmpty()) {
+            return behind.isEmpty() && !stage.soak().isEmpty()
                     ? ", without a soak of its own" + held
                     : behind + held;
         }
         return ", after a soak of %s in %s%s%s"
                 .formatted(
-                        duration(soak),
-                        String.join(" and ", after),
+                        duration(stage.soak()),
+                        String.join(" and ", stage.after()),
                         behind + held,
-                        DescriptionBuilder.around(
+                        around(
                                 "; the soak cannot start, because there are no agents in %s",
-                                String.join(" or ", stage.at("withoutAgents").textsOrEmpty())));
+                                String.join(" or ", stage.withoutAgents())));
     }
 
     /** Why a revision that is not promoted waits, and until when. */
-    public static String waiting(Value stage) {
-        String left = Durations.until(ResponseFields.text(stage, "expectedAt"));
-        return OutputText.plain(
+    public static String waiting(PromotionStageView stage) {
+        String left = Durations.until(stage.expectedAt());
+        return plain(
                 "revision %s is %s: %s%s"
                         .formatted(
-                                ShortRevision.of(ResponseFields.text(stage, "revision")),
-                                state(ResponseFields.text(stage, "state")),
-                                ResponseFields.text(stage, "message"),
-                                left.equals("0s")
-                                        ? ""
-                                        : DescriptionBuilder.around("; %s left", left)));
+                                ShortRevision.of(stage.revision()),
+                                state(stage.state()),
+                                stage.message(),
+                                left.equals("0s") ? "" : around("; %s left", left)));
     }
 
     private static String state(String code) {

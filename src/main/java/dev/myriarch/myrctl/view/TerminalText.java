@@ -1,10 +1,12 @@
 package dev.myriarch.myrctl.view;
 
+import static dev.myriarch.myrctl.cli.OutputText.plain;
+
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.myrctl.cli.CliContext;
-import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.ActionPlanView;
+import dev.myriarch.platform.gen.view.CommitTitleView;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -62,13 +64,12 @@ public final class TerminalText {
 
     /** The summary of a plan begins with the target's hash, and names the commits after it. */
     private static String revisionsLast(Value value, String text) {
-        String fleet = "fleet " + OutputText.plain(ResponseFields.text(value, "fleet"));
-        String label = ResponseFields.text(value, "toLabel");
-        String summary = OutputText.plain(ResponseFields.text(value, "summary"));
+        var plan = new ActionPlanView(value);
+        String fleet = "fleet " + plain(plan.fleet());
+        String label = plan.toLabel();
+        String summary = plain(plan.summary());
         String start = "%s gets %s; it ".formatted(fleet, label);
-        boolean namesCommits =
-                !ResponseFields.list(value, "loses").isEmpty()
-                        || !ResponseFields.list(value, "gains").isEmpty();
+        boolean namesCommits = !plan.loses().isEmpty() || !plan.gains().isEmpty();
         String shown =
                 namesCommits && summary.startsWith(start)
                         ? text.replace(
@@ -86,14 +87,13 @@ public final class TerminalText {
     }
 
     private static void collect(Value value, Set<Commit> commits) {
-        if (value.at("sha") instanceof Value.Text(String sha)
-                && value.at("subject") instanceof Value.Text(String subject)
-                && !subject.isEmpty()) {
+        var commit = new CommitTitleView(value);
+        if (!commit.sha().isEmpty() && !commit.subject().isEmpty()) {
             commits.add(
                     new Commit(
-                            ShortRevision.compact(sha),
-                            OutputText.plain(subject),
-                            OutputText.plain(ResponseFields.text(value, "author"))));
+                            ShortRevision.compact(commit.sha()),
+                            plain(commit.subject()),
+                            plain(commit.author())));
         }
         value.elementsOrEmpty().forEach(each -> collect(each, commits));
         value.entriesOrEmpty().values().forEach(each -> collect(each, commits));

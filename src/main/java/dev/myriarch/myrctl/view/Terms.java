@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.view;
 
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.AgentSummaryView;
+import dev.myriarch.platform.gen.view.EnrollmentTokenView;
 import java.util.StringJoiner;
 
 /** The web UI's terms for the API's codes. A code that a newer server adds is shown as words. */
@@ -9,38 +9,36 @@ public final class Terms {
     private Terms() {}
 
     /** The health of an agent's summary. An older server sends no {@code healthState}. */
-    public static String healthOf(Value agent) {
-        String state = ResponseFields.text(agent, "healthState");
-        return words(state.isEmpty() ? ResponseFields.text(agent, "health") : state)
-                + (ResponseFields.text(agent, "queued").equals("true") ? " (queued, no loss)" : "");
+    public static String healthOf(AgentSummaryView agent) {
+        String state = agent.healthState();
+        return words(state.isEmpty() ? agent.health() : state)
+                + (agent.queued() ? " (queued, no loss)" : "");
     }
 
     /** The connection of an agent's summary. The API reports a revoked agent as offline. */
-    public static String statusOf(Value agent) {
-        return ResponseFields.text(agent, "revoked").equals("true")
-                ? "revoked"
-                : ResponseFields.text(agent, "status");
+    public static String statusOf(AgentSummaryView agent) {
+        return agent.revoked() ? "revoked" : agent.status();
     }
 
     /** What an administrator has to decide about an enrollment token. */
-    public static String tokenNotesOf(Value token) {
+    public static String tokenNotesOf(EnrollmentTokenView token) {
         StringJoiner notes = new StringJoiner(", ");
-        if (ResponseFields.text(token, "awaitsAdmission").equals("true")) {
+        if (token.awaitsAdmission()) {
             notes.add("awaits admission");
         }
-        if (ResponseFields.text(token, "creatorRevoked").equals("true")) {
+        if (token.creatorRevoked()) {
             notes.add("created with a revoked API token");
         }
         return notes.toString();
     }
 
     /** The sync state of an agent's summary. An older server sends no {@code syncState}. */
-    public static String syncOf(Value agent) {
-        String state = ResponseFields.text(agent, "syncState");
+    public static String syncOf(AgentSummaryView agent) {
+        String state = agent.syncState();
         if (!state.isEmpty()) {
             return sync(state);
         }
-        String released = ResponseFields.text(agent, "configSync");
+        String released = agent.configSync();
         return switch (released) {
             case "none" -> sync("unmanaged");
             case "drift" -> sync("waiting");

@@ -1,6 +1,5 @@
 package dev.myriarch.myrctl.view;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.OutputText;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,7 +32,7 @@ public final class TextTable {
     }
 
     /** A line of titles, then one line for each item. */
-    public static String of(List<Column> columns, List<Value> items) {
+    public static <T> String of(List<Column<T>> columns, List<T> items) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(columns.stream().map(Column::title).toList());
         items.forEach(item ->

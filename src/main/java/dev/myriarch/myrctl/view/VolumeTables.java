@@ -1,8 +1,9 @@
 package dev.myriarch.myrctl.view;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.output.ByteRates;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.VolumeListView;
+import dev.myriarch.platform.gen.view.VolumeRankingView;
+import dev.myriarch.platform.gen.view.VolumeRowView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,42 +18,36 @@ public final class VolumeTables {
     /**
      * @param range of the means, such as {@code 24h}
      */
-    public static String of(Value ranking, String range) {
-        DescriptionBuilder out = new DescriptionBuilder(ranking);
-        Value total = ranking.at("total");
+    public static String of(VolumeRankingView ranking, String range) {
+        DescriptionBuilder out = new DescriptionBuilder();
+        VolumeRowView total = ranking.total();
         out.field(
                 "Exported",
-                ResponseFields.at(total, "meanBytesPerDay").isEmpty()
+                !total.meanBytesPerDayIsPresent()
                         ? NOT_MEASURED
                         : "%s a day, uncompressed, on %s agents"
-                                .formatted(size(total, "meanBytesPerDay"), coverage(total)));
-        Column fleet = Column.of("FLEET", "fleet", name -> name.isEmpty() ? "(no fleet)" : name);
-        Column agents = new Column("AGENTS", VolumeTables::coverage);
-        table(out, ranking, "Fleets", range, List.of(fleet, agents));
-        table(
-                out,
-                ranking,
-                "Destinations",
-                range,
-                List.of(Column.of("EXPORTER", "name"), fleet, agents));
-        table(
-                out,
-                ranking,
-                "Sources",
-                range,
-                List.of(Column.of("RECEIVER", "name"), fleet, agents));
-        table(out, ranking, "Hosts", range, List.of(Column.of("HOST", "name"), fleet));
+                                .formatted(
+                                        mean(total),
+                                        coverage(total.agents(), total.unmeasuredAgents())));
+        Column<VolumeRowView> fleet = Column.of("FLEET", row -> FlowTables.fleetName(row.fleet()));
+        Column<VolumeRowView> agents =
+                Column.of("AGENTS", row -> coverage(row.agents(), row.unmeasuredAgents()));
+        table(out, ranking.fleets(), "Fleets", range, List.of(fleet, agents));
+        Column<VolumeRowView> exporter = Column.of("EXPORTER", VolumeRowView::name);
+        Column<VolumeRowView> receiver = Column.of("RECEIVER", VolumeRowView::name);
+        Column<VolumeRowView> host = Column.of("HOST", VolumeRowView::name);
+        table(out, ranking.destinations(), "Destinations", range, List.of(exporter, fleet, agents));
+        table(out, ranking.sources(), "Sources", range, List.of(receiver, fleet, agents));
+        table(out, ranking.hosts(), "Hosts", range, List.of(host, fleet));
         return out.toString();
     }
 
     /** What to do if no exporter is measured. */
-    public static Optional<String> hint(Value ranking) {
-        if (ResponseFields.number(ranking, "total.agents") > 0) {
+    public static Optional<String> hint(VolumeRankingView ranking) {
+        if (ranking.total().agents() > 0) {
             return Optional.empty();
         }
-        boolean hasSources =
-                ResponseFields.list(ranking.at("sources"), "items").stream()
-                        .anyMatch(row -> ResponseFields.number(row, "agents") > 0);
+        boolean hasSources = ranking.sources().items().stream().anyMatch(row -> row.agents() > 0);
         return Optional.of(
                 "no exporter reports bytes; that needs "
                         + (hasSources ? "" : "spec.selfTelemetry.bytes in the fleet, ")
@@ -60,40 +55,47 @@ public final class VolumeTables {
     }
 
     private static void table(
-            DescriptionBuilder out, Value ranking, String title, String range, List<Column> first) {
-        Value list = ranking.at(title.toLowerCase(Locale.ROOT));
-        List<Value> rows = ResponseFields.list(list, "items");
-        long total = ResponseFields.number(list, "total");
-        List<Column> columns = new ArrayList<>(first);
-        columns.add(new Column("NOW/DAY", row -> size(row, "currentBytesPerDay")));
-        columns.add(new Column("MEAN/DAY (" + range + ")", row -> size(row, "meanBytesPerDay")));
-        columns.add(new Column("GROWTH", VolumeTables::growth));
+            DescriptionBuilder out,
+            VolumeListView list,
+            String title,
+            String range,
+            List<Column<VolumeRowView>> first) {
+        List<VolumeRowView> rows = list.items();
+        List<Column<VolumeRowView>> columns = new ArrayList<>(first);
+        columns.add(Column.of("NOW/DAY", VolumeTables::current));
+        columns.add(Column.of("MEAN/DAY (" + range + ")", VolumeTables::mean));
+        columns.add(Column.of("GROWTH", VolumeTables::growth));
         out.table(
-                total > rows.size()
-                        ? "%s (top %d of %d)".formatted(title, rows.size(), total)
+                list.total() > rows.size()
+                        ? "%s (top %d of %d)".formatted(title, rows.size(), list.total())
                         : title,
                 rows,
-                columns.toArray(Column[]::new));
+                columns);
     }
 
     /** Such as {@code 3 of 4}. */
-    static String coverage(Value counted) {
-        long agents = ResponseFields.number(counted, "agents");
-        return agents + " of " + (agents + ResponseFields.number(counted, "unmeasuredAgents"));
+    static String coverage(long measured, long unmeasured) {
+        return measured + " of " + (measured + unmeasured);
     }
 
-    private static String size(Value row, String field) {
-        return ResponseFields.at(row, field).isEmpty()
-                ? NOT_MEASURED
-                : ByteRates.size(ResponseFields.decimal(row, field));
+    private static String current(VolumeRowView row) {
+        return row.currentBytesPerDayIsPresent()
+                ? ByteRates.size(row.currentBytesPerDay())
+                : NOT_MEASURED;
     }
 
-    private static String growth(Value row) {
-        if (ResponseFields.at(row, "previousBytesPerDay").isEmpty()) {
+    private static String mean(VolumeRowView row) {
+        return row.meanBytesPerDayIsPresent()
+                ? ByteRates.size(row.meanBytesPerDay())
+                : NOT_MEASURED;
+    }
+
+    private static String growth(VolumeRowView row) {
+        if (!row.previousBytesPerDayIsPresent()) {
             return "-";
         }
-        double before = ResponseFields.decimal(row, "previousBytesPerDay");
-        double growth = ResponseFields.decimal(row, "meanBytesPerDay") - before;
+        double before = row.previousBytesPerDay();
+        double growth = row.meanBytesPerDay() - before;
         return "%s%s (%s)"
                 .formatted(
                         growth > 0 ? "+" : "",

@@ -1,8 +1,8 @@
 package dev.myriarch.myrctl.view;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.FleetHistoryOverviewView;
+import dev.myriarch.platform.gen.view.StatusWarningView;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -17,41 +17,35 @@ public final class WarningText {
     private WarningText() {}
 
     /**
-     * One line for each warning of a {@code RevisionStatus}. Those of the server are equal for all
-     * fleets.
+     * One line for each warning of a status. Those of the server are equal for all fleets.
      *
      * @param fleet named in the fleet's own warnings
      */
-    public static List<String> of(Value status, String fleet) {
-        return ResponseFields.list(status, "warnings").stream()
+    public static List<String> of(List<StatusWarningView> warnings, String fleet) {
+        return warnings.stream()
                 .map(each ->
-                        OF_SERVER.contains(ResponseFields.text(each, "code"))
+                        OF_SERVER.contains(each.code())
                                 ? text(each)
                                 : "fleet %s: %s".formatted(fleet, text(each)))
                 .map(line -> OutputText.plain("warning: " + line))
                 .toList();
     }
 
-    /** Those of a {@code FleetHistoryOverview}, each once. */
-    public static List<String> ofOverview(Value overview, Predicate<String> includesFleet) {
+    /** Those of the server and the fleets, each once. */
+    public static List<String> ofOverview(
+            FleetHistoryOverviewView overview, Predicate<String> includesFleet) {
         return Stream.concat(
-                        of(overview, "").stream(),
-                        ResponseFields.list(overview, "fleets").stream()
-                                .filter(row ->
-                                        includesFleet.test(ResponseFields.text(row, "fleet")))
+                        of(overview.warnings(), "").stream(),
+                        overview.fleets().stream()
+                                .filter(row -> includesFleet.test(row.fleet()))
                                 .flatMap(row ->
-                                        of(
-                                                row.at("revisionStatus"),
-                                                ResponseFields.text(row, "fleet"))
-                                                .stream()))
+                                        of(row.revisionStatus().warnings(), row.fleet()).stream()))
                 .distinct()
                 .toList();
     }
 
-    static String text(Value warning) {
-        return Stream.concat(
-                        Stream.of(ResponseFields.text(warning, "text")),
-                        warning.at("details").textsOrEmpty().stream())
+    static String text(StatusWarningView warning) {
+        return Stream.concat(Stream.of(warning.text()), warning.details().stream())
                 .collect(Collectors.joining("; "))
                 .replaceAll("\\s*\\R\\s*", " ");
     }

@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.gen.view.RolloutChangeView;
 import dev.myriarch.testing.Seeds;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ final class DiffTextTest {
                 new Value.Mapping(
                         Map.of("agents", Value.of(2), "diff", Value.of("+" + "😀".repeat(9_000))));
 
-        assertThat(DiffText.of(change).lines())
+        assertThat(DiffText.of(new RolloutChangeView(change)).lines())
                 .containsExactly(
                         "--- now: 2 agents",
                         "+++ then: 2 agents",

@@ -14,6 +14,7 @@ import dev.myriarch.fleet.gitops.model.TimeBudget;
 import dev.myriarch.fleet.gitops.parse.RepositoryParser;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.gen.GitOpsPlanDeclarationDto;
+import dev.myriarch.platform.gen.view.GitOpsPlanView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,15 +49,16 @@ final class PlanDeclarationsTest {
                 "web",
                 List.of(new Drop(Optional.empty(), Optional.empty(), Optional.of("cart"), 9, 9)));
 
-        Value result =
+        GitOpsPlanView result =
                 PlanDeclarations.withMeasured(
-                        plan,
+                        new GitOpsPlanView(plan),
                         measured,
                         RepositoryParser.parse(List.of(), TimeBudget.UNLIMITED).snapshot(""),
                         Set.of(),
                         List.of("cart loses everything"));
 
-        assertThat(PlanDeclarations.warnings(plan).toString()).contains("any fall at filter");
+        assertThat(PlanDeclarations.warnings(new GitOpsPlanView(plan)).toString())
+                .contains("any fall at filter");
         assertThat(PlanDeclarations.warnings(result).toString())
                 .contains("cart loses everything", "mayBeIdle")
                 .doesNotContain("any fall");

@@ -10,6 +10,7 @@ import dev.myriarch.lib.otlp.OtlpSize;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
+import dev.myriarch.platform.gen.view.FleetFlowView;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -99,7 +100,8 @@ final class SavingEstimatorTest {
 
     private static FleetTraffic traffic(String components) {
         return new FleetTraffic.Reported(
-                yaml("{agentsReporting: 3, components: [%s]}".formatted(components)));
+                new FleetFlowView(
+                        yaml("{agentsReporting: 3, components: [%s]}".formatted(components))));
     }
 
     private static EstimateReport report(FleetTraffic traffic, SampleEffect... effects) {
@@ -144,7 +146,7 @@ final class SavingEstimatorTest {
         Map.of(
                         new FleetTraffic.Unknown("not signed in"),
                         "not signed in",
-                        new FleetTraffic.Reported(yaml("{agentsReporting: 0}")),
+                        new FleetTraffic.Reported(new FleetFlowView(yaml("{agentsReporting: 0}"))),
                         "no agent of the fleet reports",
                         traffic("{kind: exporter, id: out, signals: [{signal: logs, sent: 100}]}"),
                         "the fleet reports no bytes",

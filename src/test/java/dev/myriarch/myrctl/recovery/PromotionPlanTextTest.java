@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.platform.gen.view.PromotionPlanView;
 import org.junit.jupiter.api.Test;
 
 final class PromotionPlanTextTest {
@@ -13,7 +14,7 @@ final class PromotionPlanTextTest {
                   "commits": [{"sha": "aaaaaaa"}, {"sha": "bbbbbbb"}]}]}
                 """
                         .formatted(failed, message);
-        return PromotionPlanText.of(Json.read(plan));
+        return PromotionPlanText.of(new PromotionPlanView(Json.read(plan)));
     }
 
     @Test

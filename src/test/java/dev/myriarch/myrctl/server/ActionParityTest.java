@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class ActionParityTest {
     private static final Path WEB = Path.of("web/src");
     private static final Path COMMANDS = Path.of("src/main/java/dev/myriarch/myrctl/server");
-    private static final Pattern OPERATION = Pattern.compile("\\bOperation\\.([A-Z_]+)\\b");
+    private static final Pattern OPERATION =
+            Pattern.compile("\\b(?:Operation|\\w+View)\\.([A-Z_]+)\\b");
     private static final Pattern CALL = Pattern.compile("post\\(\\s*['`](/[^'`]+)['`]");
 
     /** Parts of addresses that the code of the UI fills in. */

@@ -3,7 +3,7 @@ package dev.myriarch.myrctl.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.platform.gen.view.AgentSummaryView;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -12,12 +12,10 @@ import org.junit.jupiter.api.Test;
 
 class AgentIdResolverTest {
     private static List<String> candidates(String... kinds) {
-        List<Value> agents =
-                Stream.of(kinds)
-                        .<Value>map(kind -> new Value.Mapping(Map.of("kind", Value.of(kind))))
-                        .toList();
+        List<AgentSummaryView> agents =
+                Stream.of(kinds).map(kind -> agent(kind, "online")).toList();
         return AgentIdResolver.withoutUpdaters(agents).stream()
-                .map(agent -> ResponseFields.text(agent, "kind"))
+                .map(AgentSummaryView::kind)
                 .toList();
     }
 
@@ -35,10 +33,10 @@ class AgentIdResolverTest {
 
     @Test
     void anOfflineReadOnlyCollectorCountsOnlyWhileNoOtherIsOnline() {
-        Value replaced = agent("read_only_collector", "offline");
-        Value online = agent("collector", "online");
-        Value offline = agent("collector", "offline");
-        Value beside = agent("read_only_collector", "online");
+        AgentSummaryView replaced = agent("read_only_collector", "offline");
+        AgentSummaryView online = agent("collector", "online");
+        AgentSummaryView offline = agent("collector", "offline");
+        AgentSummaryView beside = agent("read_only_collector", "online");
 
         assertThat(AgentIdResolver.withoutReplaced(List.of(replaced, online)))
                 .containsExactly(online);
@@ -47,8 +45,9 @@ class AgentIdResolverTest {
         assertThat(AgentIdResolver.withoutReplaced(List.of(beside, online))).hasSize(2);
     }
 
-    private static Value agent(String kind, String status) {
-        return new Value.Mapping(Map.of("kind", Value.of(kind), "status", Value.of(status)));
+    private static AgentSummaryView agent(String kind, String status) {
+        return new AgentSummaryView(
+                new Value.Mapping(Map.of("kind", Value.of(kind), "status", Value.of(status))));
     }
 
     @Test

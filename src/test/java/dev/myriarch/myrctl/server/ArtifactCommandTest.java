@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.platform.gen.view.ArtifactListView;
 import org.junit.jupiter.api.Test;
 
 final class ArtifactCommandTest {
@@ -16,7 +17,7 @@ final class ArtifactCommandTest {
                   {"filename": "c.tar.gz", "status": "failed", "error": "the mirror has no file"}]}
                 """;
 
-        assertThat(ArtifactCommand.states(Json.read(response)).lines())
+        assertThat(ArtifactCommand.states(new ArtifactListView(Json.read(response))).lines())
                 .containsExactly(
                         "a.tar.gz: pending; the Artifacts page shows the result",
                         "b.tar.gz: ready",

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.platform.gen.view.CommitDetailView;
+import dev.myriarch.platform.gen.view.RevisionLookupView;
+import dev.myriarch.platform.gen.view.RolloutView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +79,8 @@ final class AwaitedDeliveryTest {
                 Json.read(
                         "{\"reason\": {\"code\": \"promotion\", \"text\": \"soaking\", \"until\": \"%d-01-01T00:00:00Z\"}}"
                                 .formatted(year));
-        return new AwaitedDelivery("f", "abcd", lookup, List.of()).fullReason();
+        return new AwaitedDelivery("f", "abcd", new RevisionLookupView(lookup), List.of())
+                .fullReason();
     }
 
     @ParameterizedTest
@@ -103,10 +107,16 @@ final class AwaitedDeliveryTest {
         assertThat(
                         exit(
                                 CommitDetailLookup.of(
-                                        Optional.of(detail),
-                                        "f",
-                                        _ -> Value.ofTexts(Map.of("status", "completed")),
-                                        Optional::empty),
+                                                Optional.of(new CommitDetailView(detail)),
+                                                "f",
+                                                _ ->
+                                                        new RolloutView(
+                                                                Value.ofTexts(
+                                                                        Map.of(
+                                                                                "status",
+                                                                                "completed"))),
+                                                Optional::empty)
+                                        .raw(),
                                 "completed"))
                 .isEqualTo(expected);
     }
@@ -121,22 +131,24 @@ final class AwaitedDeliveryTest {
                          "rollouts": [{"fleetName": "f", "kind": "config", "status": "superseded"}]}
                         """
                                 .formatted(result));
-        Value later = Value.ofTexts(Map.of("kind", "config", "status", "completed"));
+        var later = new RolloutView(Value.ofTexts(Map.of("kind", "config", "status", "completed")));
 
         assertThat(
                         exit(
                                 CommitDetailLookup.of(
-                                        Optional.of(detail),
-                                        "f",
-                                        _ -> later,
-                                        () -> Optional.of(later)),
+                                                Optional.of(new CommitDetailView(detail)),
+                                                "f",
+                                                _ -> later,
+                                                () -> Optional.of(later))
+                                        .raw(),
                                 "completed"))
                 .isEqualTo("0");
     }
 
     private static String exit(Value lookup, String awaited) {
         AwaitedDelivery delivery =
-                new AwaitedDelivery("f", "abcd", lookup, List.of(awaited.split(" ")));
+                new AwaitedDelivery(
+                        "f", "abcd", new RevisionLookupView(lookup), List.of(awaited.split(" ")));
         if (!delivery.isOver()) {
             return "waits";
         }

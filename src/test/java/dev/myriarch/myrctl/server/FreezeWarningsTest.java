@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.platform.gen.view.WindowCalendarView;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ final class FreezeWarningsTest {
 
     @Test
     void namesOnlyFreezesOfTheSelectedFleetsThatAreInEffectNow() {
-        assertThat(FreezeWarnings.of(CALENDAR, Set.of("web", "lab", "")))
+        assertThat(FreezeWarnings.of(new WindowCalendarView(CALENDAR), Set.of("web", "lab", "")))
                 .containsExactly(
                         "this ignores the freeze \"year-end\" of fleet web, which is in effect for hosts in Asia/Tokyo; myrctl fleet restart waits for it");
     }

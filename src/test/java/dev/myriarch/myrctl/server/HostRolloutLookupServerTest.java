@@ -12,6 +12,7 @@ import dev.myriarch.myrctl.mcp.Toolbox;
 import dev.myriarch.myrctl.remote.Access;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.RolloutDescription;
+import dev.myriarch.platform.gen.view.RolloutSummaryView;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -84,7 +85,9 @@ final class HostRolloutLookupServerTest {
     void aDescriptionHasThePackageAsItsKind() {
         assertThat(
                         RolloutDescription.kind(
-                                Json.read("{\"kind\": \"version\", \"hostPackage\": \"secrets\"}")))
+                                new RolloutSummaryView(
+                                        Json.read(
+                                                "{\"kind\": \"version\", \"hostPackage\": \"secrets\"}"))))
                 .isEqualTo("secrets");
     }
 

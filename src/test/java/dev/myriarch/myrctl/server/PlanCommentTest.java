@@ -2,15 +2,19 @@ package dev.myriarch.myrctl.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.view.PlanDiffs.Detail;
+import dev.myriarch.platform.gen.view.GitOpsPlanView;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Plans that are longer than a comment on GitHub may be. */
 final class PlanCommentTest {
+    private static GitOpsPlanView plan(String json) {
+        return new GitOpsPlanView(Json.read(json));
+    }
+
     @Test
     void neitherManyWarningsNorALongDiffHideWhoChanges() {
         String issue =
@@ -26,7 +30,7 @@ final class PlanCommentTest {
                                 String.join(",", Collections.nCopies(400, issue)),
                                 "+a\\n".repeat(25_000));
 
-        String comment = PlanFormatter.markdown(Json.read(plan), Detail.SHORTENED);
+        String comment = PlanFormatter.markdown(plan(plan), Detail.SHORTENED);
 
         assertThat(comment.length()).isLessThan(65_536);
         assertThat(comment)
@@ -35,8 +39,8 @@ final class PlanCommentTest {
 
     @Test
     void hostVersionsAreNamedAlthoughNoConfigurationChanges() {
-        Value plan =
-                Json.read(
+        GitOpsPlanView plan =
+                plan(
                         """
                         {"valid": true, "agents": 9, "changed": 0, "hostVersions": [
                           {"fleet": "hosts", "program": "supervisor", "from": "0.164.0", "to": "0.164.1"},
@@ -51,8 +55,8 @@ final class PlanCommentTest {
 
     @Test
     void aPinThatWouldApplyAgainComesWithItsCauseAndWhatEndsIt() {
-        Value plan =
-                Json.read(
+        GitOpsPlanView plan =
+                plan(
                         """
                         {"valid": true, "agents": 2, "changed": 0, "pins": [
                           {"fleet": "live", "revision": "abc1234", "ends": false, "remaining": [], "appliesAgain": true,
@@ -71,8 +75,8 @@ final class PlanCommentTest {
 
     @Test
     void stagesNameWhatEachFleetWaitsFor() {
-        Value plan =
-                Json.read(
+        GitOpsPlanView plan =
+                plan(
                         """
                         {"valid": true, "agents": 2, "changed": 2, "stages": [
                           {"stage": 1, "fleet": "edge", "after": [], "soak": "1h0m0s", "behind": "abc1234", "held": "it failed"},
@@ -100,7 +104,7 @@ final class PlanCommentTest {
                    "changes": [{"kind": "second_path", "agents": 4, "message": "logs arrive twice"}]}}]}
                 """;
 
-        assertThat(PlanFormatter.text(Json.read(plan), Detail.NONE))
+        assertThat(PlanFormatter.text(plan(plan), Detail.NONE))
                 .contains(
                         "pipelines of 4 agents: logs arrive twice",
                         "and 2 more pipeline changes",
@@ -116,13 +120,13 @@ final class PlanCommentTest {
                    "costs": [{"agents": 4, "message": "UDP is lost"}], "omittedCosts": 3}}]}
                 """;
 
-        assertThat(PlanFormatter.text(Json.read(plan), Detail.NONE))
+        assertThat(PlanFormatter.text(plan(plan), Detail.NONE))
                 .contains(
                         "\n    restart of 4 agents: UDP is lost\n",
                         "and 3 more restart costs",
                         "checked for 4 of 9 agents")
                 .doesNotContain("!");
-        assertThat(PlanFormatter.markdown(Json.read(plan), Detail.NONE))
+        assertThat(PlanFormatter.markdown(plan(plan), Detail.NONE))
                 .contains("\n- restart of 4 agents: UDP is lost\n")
                 .doesNotContain("⚠️");
     }
@@ -137,19 +141,19 @@ final class PlanCommentTest {
                 """;
 
         assertThat(
-                        PlanFormatter.text(Json.read(plan), Detail.NONE)
+                        PlanFormatter.text(plan(plan), Detail.NONE)
                                 .lines()
                                 .filter(line -> line.startsWith("! ")))
                 .singleElement()
                 .asString()
                 .contains("39 agents of gateways would change without a rollout", "joining: waves");
-        assertThat(PlanFormatter.markdown(Json.read(plan), Detail.NONE)).containsOnlyOnce("⚠️");
+        assertThat(PlanFormatter.markdown(plan(plan), Detail.NONE)).containsOnlyOnce("⚠️");
     }
 
     @Test
     void equalDiffIsPrintedOnceUnlessItsContextDiffers() {
-        Value plan =
-                Json.read(
+        GitOpsPlanView plan =
+                plan(
                         """
                         {"valid": true, "fleets": [
                           {"name": "a", "changes": [{"agents": 1, "diff": "@@ -1 +1,2 @@\\n otlp:\\n+x"},
@@ -177,8 +181,8 @@ final class PlanCommentTest {
 
     @Test
     void warnsOfEachLaterStageThatGetsNoSoak() {
-        Value plan =
-                Json.read(
+        GitOpsPlanView plan =
+                plan(
                         """
                         {"valid": true, "stages": [{"stage": 1, "fleet": "test", "after": []},
                           {"stage": 1, "fleet": "alone", "after": [], "soak": "1h0m0s"},
@@ -192,8 +196,8 @@ final class PlanCommentTest {
 
     @Test
     void confirmationAndMoveApprovalBothHoldARevision() {
-        assertThat(PlanFormatter.isHeld(Json.read("{\"confirmation\": \"why\"}"))).isTrue();
-        assertThat(PlanFormatter.isHeld(Json.read("{\"moveApprovals\": [{}]}"))).isTrue();
-        assertThat(PlanFormatter.isHeld(Json.read("{\"moves\": [{}]}"))).isFalse();
+        assertThat(PlanFormatter.isHeld(plan("{\"confirmation\": \"why\"}"))).isTrue();
+        assertThat(PlanFormatter.isHeld(plan("{\"moveApprovals\": [{}]}"))).isTrue();
+        assertThat(PlanFormatter.isHeld(plan("{\"moves\": [{}]}"))).isFalse();
     }
 }

@@ -3,16 +3,18 @@ package dev.myriarch.myrctl.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.platform.gen.view.RolloutView;
 import org.junit.jupiter.api.Test;
 
 class RolloutWatchTest {
     private static String line(String status, String fields) {
         return RolloutWatch.line(
-                Json.read(
-                        """
-                        {"fleetName": "edge", "status": "%s", "currentWave": 0, "waves": [{"name": "canary"}, {"name": "all"}], %s}
-                        """
-                                .formatted(status, fields)));
+                new RolloutView(
+                        Json.read(
+                                """
+                                {"fleetName": "edge", "status": "%s", "currentWave": 0, "waves": [{"name": "canary"}, {"name": "all"}], %s}
+                                """
+                                        .formatted(status, fields))));
     }
 
     @Test

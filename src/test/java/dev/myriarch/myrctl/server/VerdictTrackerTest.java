@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.CommandRun;
+import dev.myriarch.platform.gen.view.RolloutView;
 import org.junit.jupiter.api.Test;
 
 final class VerdictTrackerTest {
@@ -12,24 +13,26 @@ final class VerdictTrackerTest {
 
     @Test
     void aFindingThatPausesIsPrintedOnceWithItsCommand() {
-        assertThat(verdicts.news(rollout("running", "pause"))).isEmpty();
-        assertThat(verdicts.news(rollout("paused", "pause")))
+        assertThat(verdicts.news(new RolloutView(rollout("running", "pause")))).isEmpty();
+        assertThat(verdicts.news(new RolloutView(rollout("paused", "pause"))))
                 .startsWith("Verdict: needs a decision")
                 .contains("myrctl commit accept");
-        assertThat(verdicts.news(rollout("paused", "pause"))).isEmpty();
+        assertThat(verdicts.news(new RolloutView(rollout("paused", "pause")))).isEmpty();
     }
 
     @Test
     void aFailureIsPrintedAtOnce() {
-        assertThat(verdicts.news(rollout("running", "fail"))).startsWith("Verdict: failed");
+        assertThat(verdicts.news(new RolloutView(rollout("running", "fail"))))
+                .startsWith("Verdict: failed");
     }
 
     @Test
     void findingsAreNotRepeatedWhenOnlyTheChangedHostsAreNews() {
         String noHost = "\"stillChanged\": {\"agents\": 0, \"hosts\": []},";
 
-        assertThat(verdicts.news(rollout("running", "fail"))).contains("Finding 1");
-        assertThat(verdicts.news(rollout("paused", "fail", noHost)))
+        assertThat(verdicts.news(new RolloutView(rollout("running", "fail"))))
+                .contains("Finding 1");
+        assertThat(verdicts.news(new RolloutView(rollout("paused", "fail", noHost))))
                 .contains("Verdict: failed", "Still running the change: no host")
                 .doesNotContain("Finding 1");
     }

@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.platform.gen.view.CommitDetailView;
 import org.junit.jupiter.api.Test;
 
 class ChangeIssuesTest {
@@ -34,6 +35,7 @@ class ChangeIssuesTest {
 
     private static String commit(String... issues) {
         return CommitDescription.of(
-                Json.read("{\"issues\": [" + String.join(",", issues) + "]}"), "");
+                new CommitDetailView(Json.read("{\"issues\": [" + String.join(",", issues) + "]}")),
+                "");
     }
 }

@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.platform.gen.view.CommitDetailView;
 import org.junit.jupiter.api.Test;
 
 final class CommitDescriptionTest {
@@ -15,11 +16,11 @@ final class CommitDescriptionTest {
 
     @Test
     void anEarlierCommitOfASyncHasItsOwnTitle() {
-        assertThat(CommitDescription.of(Json.read(SYNC), "aaaa"))
+        assertThat(CommitDescription.of(new CommitDetailView(Json.read(SYNC)), "aaaa"))
                 .containsIgnoringWhitespaces(
                         "Commit: aaaa111 Subject: Filter Author: Web Synced with: bbbb222")
                 .doesNotContain("For payments");
-        assertThat(CommitDescription.of(Json.read(SYNC), "bbbb"))
+        assertThat(CommitDescription.of(new CommitDetailView(Json.read(SYNC)), "bbbb"))
                 .contains("For payments")
                 .doesNotContain("Synced with");
     }

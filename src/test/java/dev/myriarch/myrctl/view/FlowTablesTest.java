@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.platform.gen.view.AgentFlowView;
+import dev.myriarch.platform.gen.view.FleetFlowView;
+import dev.myriarch.platform.gen.view.FlowAgentView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +38,12 @@ class FlowTablesTest {
                                 """)
                         .elementsOrEmpty();
 
-        assertThat(FlowTables.agents(agents.stream().sorted(FlowTables.BY_CONCERN).toList()))
+        assertThat(
+                        FlowTables.agents(
+                                agents.stream()
+                                        .map(FlowAgentView::new)
+                                        .sorted(FlowTables.BY_CONCERN)
+                                        .toList()))
                 .containsSubsequence("lossy", "?[2J", "busy", "61", "quiet", "50");
     }
 
@@ -47,9 +55,10 @@ class FlowTablesTest {
                         {"contents": {"sampledRecords": 900, "shares": [{"text": "masked", "share": 0.031, "perSecond": 12}]}}
                         """);
 
-        assertThat(FlowTables.components(flow))
+        assertThat(FlowTables.fleet(new FleetFlowView(flow)))
                 .containsSubsequence("estimated from about 900 sampled", "masked", "3.1%", "12");
-        assertThat(FlowTables.components(Value.emptyMapping())).doesNotContain("contents");
+        assertThat(FlowTables.fleet(new FleetFlowView(Value.emptyMapping())))
+                .doesNotContain("contents");
     }
 
     @Test
@@ -61,11 +70,11 @@ class FlowTablesTest {
                          "outages": [{"message": "2 agents cannot deliver"}],
                          "components": [{"kind": "exporter", "id": "otlp", "signals": [{"queueSize": 143250, "queueCapacity": 3221230000}]}]}
                         """);
-        assertThat(FlowTables.components(flow))
+        assertThat(FlowTables.agent(new AgentFlowView(flow)))
                 .contains("Queued:", "QUEUE-USED", "<0.1%")
                 .doesNotContain("Dropping");
-        assertThat(FlowTables.outages(flow))
+        assertThat(FlowTables.outages(new FleetFlowView(flow).outages()))
                 .containsSubsequence("Outage:", "2 agents cannot deliver");
-        assertThat(FlowTables.outages(Value.emptyMapping())).isEmpty();
+        assertThat(FlowTables.outages(List.of())).isEmpty();
     }
 }

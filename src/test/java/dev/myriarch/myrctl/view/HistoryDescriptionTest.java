@@ -3,6 +3,8 @@ package dev.myriarch.myrctl.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.platform.gen.view.FleetHistoryOverviewView;
+import dev.myriarch.platform.gen.view.FleetHistoryView;
 import org.junit.jupiter.api.Test;
 
 final class HistoryDescriptionTest {
@@ -33,7 +35,7 @@ final class HistoryDescriptionTest {
                 """
                         .formatted(WEB);
 
-        assertThat(HistoryDescription.ofAll(Json.read(overview)))
+        assertThat(HistoryDescription.ofAll(new FleetHistoryOverviewView(Json.read(overview))))
                 .startsWith(
                         """
                         FLEET  r3          c2                    STATUS
@@ -46,7 +48,7 @@ final class HistoryDescriptionTest {
 
     @Test
     void fleetHasEachCommandOnceAndTheLimitHidesOnlyReplacedRevisions() {
-        assertThat(HistoryDescription.ofFleet(Json.read(WEB), 1))
+        assertThat(HistoryDescription.ofFleet(new FleetHistoryView(Json.read(WEB)), 1))
                 .contains(
                         "logs were dropped", "hosts: web-1", "c2, in effect", "1 earlier revision")
                 .containsOnlyOnce("Next: undo it in web\n  git revert --no-edit c3\n")

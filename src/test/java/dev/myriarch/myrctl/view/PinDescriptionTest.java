@@ -3,6 +3,9 @@ package dev.myriarch.myrctl.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.platform.gen.view.AgentDetailView;
+import dev.myriarch.platform.gen.view.FleetDetailView;
+import dev.myriarch.platform.gen.view.FleetPromotionView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,9 +16,15 @@ class PinDescriptionTest {
                 """
                 {"status": {"pin": {"heldRevision": "8409c57", "remaining": ["a::b", "a::c"]}}}\
                 """;
-        assertThat(FleetDescription.of(Json.read(fleet), Json.read("{}")))
+        assertThat(
+                        FleetDescription.of(
+                                new FleetDetailView(Json.read(fleet)),
+                                new FleetPromotionView(Json.read("{}"))))
                 .containsPattern("Held back: +a later commit still has the undone a::b, ?a::c");
-        assertThat(FleetDescription.of(Json.read("{}"), Json.read("{}")))
+        assertThat(
+                        FleetDescription.of(
+                                new FleetDetailView(Json.read("{}")),
+                                new FleetPromotionView(Json.read("{}"))))
                 .doesNotContain("Held back");
     }
 
@@ -31,6 +40,6 @@ class PinDescriptionTest {
                 {"revisionChoice": {"source": "%s", "message": "the reason"}}\
                 """
                         .formatted(source);
-        return AgentDescription.of(Json.read(detail), List.of());
+        return AgentDescription.of(new AgentDetailView(Json.read(detail)), List.of());
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.platform.gen.view.RolloutView;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,7 @@ class RolloutVerdictTest {
     }
 
     private static String text(String status, String findings, String fields) {
-        return new RolloutVerdict(rollout(status, findings, fields)).text();
+        return new RolloutVerdict(new RolloutView(rollout(status, findings, fields))).text();
     }
 
     @Test
@@ -51,7 +52,9 @@ class RolloutVerdictTest {
                         "waiting": {"text": "1 failed: otlp: 401, 100 % of logs dropped"}
                         """);
 
-        assertThat(RolloutDescription.of(rollout, List.of()).replaceAll("\\(\\w+ ago\\)", "(ago)"))
+        assertThat(
+                        RolloutDescription.of(new RolloutView(rollout), List.of())
+                                .replaceAll("\\(\\w+ ago\\)", "(ago)"))
                 .startsWith(
                         """
                         Verdict: failed, 1 open finding
@@ -153,7 +156,11 @@ class RolloutVerdictTest {
                 .forEach((status, shown) ->
                         assertThat(
                                         RolloutDescription.of(
-                                                rollout(status, "", "\"kind\": \"config\""),
+                                                new RolloutView(
+                                                        rollout(
+                                                                status,
+                                                                "",
+                                                                "\"kind\": \"config\"")),
                                                 List.of()))
                                 .containsPattern("canary +" + shown));
     }
@@ -185,7 +192,7 @@ class RolloutVerdictTest {
                           {"name": "all", "status": "pending", "dataFlow": {"state": "pending"}}]}
                         """);
 
-        assertThat(RolloutDescription.of(rollout, List.of()))
+        assertThat(RolloutDescription.of(new RolloutView(rollout), List.of()))
                 .contains("wave all, data flow: pending")
                 .doesNotContain("wave few");
     }
@@ -195,12 +202,18 @@ class RolloutVerdictTest {
         String fields =
                 "\"declarations\": [{\"effect\": \"between\", \"minFactor\": 1.0E-4, \"maxFactor\": 1.0}]";
 
-        assertThat(RolloutDescription.of(rollout("running", "", fields), List.of()))
+        assertThat(
+                        RolloutDescription.of(
+                                new RolloutView(rollout("running", "", fields)), List.of()))
                 .contains("between 0.0001 and 1 ");
     }
 
     @Test
     void aRolloutWithoutChecksHasNoVerdict() {
-        assertThat(new RolloutVerdict(Json.read("{\"status\": \"completed\"}")).text()).isEmpty();
+        assertThat(
+                        new RolloutVerdict(
+                                        new RolloutView(Json.read("{\"status\": \"completed\"}")))
+                                .text())
+                .isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.otlp.OtlpSignal;
+import dev.myriarch.platform.gen.view.SampledRecordView;
 import org.junit.jupiter.api.Test;
 
 class SampleTextTest {
@@ -20,6 +21,6 @@ class SampleTextTest {
                  "record": {"severityText": "DEBUG", "body": {"stringValue": "%s"}}}
                 """
                         .formatted(body);
-        return SampleText.record(OtlpSignal.LOGS, Json.read(item));
+        return SampleText.record(OtlpSignal.LOGS, new SampledRecordView(Json.read(item)));
     }
 }

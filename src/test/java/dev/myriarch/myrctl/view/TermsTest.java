@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.gen.view.AgentSummaryView;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -11,8 +12,8 @@ class TermsTest {
     void usesTheReleasedFieldsOfAnOlderServer() {
         Value agent = Value.ofTexts(Map.of("health", "healthy", "configSync", "pending"));
 
-        assertThat(Terms.healthOf(agent)).isEqualTo("healthy");
-        assertThat(Terms.syncOf(agent)).isEqualTo("applying");
+        assertThat(Terms.healthOf(new AgentSummaryView(agent))).isEqualTo("healthy");
+        assertThat(Terms.syncOf(new AgentSummaryView(agent))).isEqualTo("applying");
     }
 
     @Test
@@ -21,7 +22,7 @@ class TermsTest {
                 new Value.Mapping(
                         Map.of("syncState", Value.of("waiting"), "rolloutStopped", Value.of(true)));
 
-        assertThat(Terms.syncOf(agent)).isEqualTo("waiting for rollout");
+        assertThat(Terms.syncOf(new AgentSummaryView(agent))).isEqualTo("waiting for rollout");
     }
 
     @Test
@@ -29,7 +30,8 @@ class TermsTest {
         Value agent =
                 new Value.Mapping(
                         Map.of("healthState", Value.of("dropping_data"), "queued", Value.of(true)));
-        assertThat(Terms.healthOf(agent)).isEqualTo("dropping data (queued, no loss)");
+        assertThat(Terms.healthOf(new AgentSummaryView(agent)))
+                .isEqualTo("dropping data (queued, no loss)");
     }
 
     @Test
@@ -46,7 +48,7 @@ class TermsTest {
                                 "syncState",
                                 "pending"));
 
-        assertThat(Terms.healthOf(agent)).isEqualTo("dropping data");
-        assertThat(Terms.syncOf(agent)).isEqualTo("waiting for agent");
+        assertThat(Terms.healthOf(new AgentSummaryView(agent))).isEqualTo("dropping data");
+        assertThat(Terms.syncOf(new AgentSummaryView(agent))).isEqualTo("waiting for agent");
     }
 }

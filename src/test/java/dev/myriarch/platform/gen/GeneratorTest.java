@@ -64,7 +64,7 @@ final class GeneratorTest {
     void recordsHaveTheExpectedText(@TempDir Path output) throws Exception {
         generate(GOLDEN.resolve("openapi.yaml"), output);
 
-        for (String name : List.of("SampleDto.java", "Operation.java")) {
+        for (String name : List.of("SampleDto.java", "view/SampleView.java", "Operation.java")) {
             Path golden = GOLDEN.resolve(name + ".txt");
             String actual = Files.readString(output.resolve(PACKAGE).resolve(name));
             if (Boolean.getBoolean("golden.update") && System.getenv("CI") == null) {
@@ -121,6 +121,11 @@ final class GeneratorTest {
                 .isEqualTo(
                         "schema Sample, property part: #/components/schemas/Prat is not there; add"
                                 + " it to components.schemas");
+        refused(directory, valid.replace("        shape:", "        sizeText:"))
+                .isEqualTo(
+                        "schema Sample, property sizeText: its view has another method of this name; choose another name");
+        refused(directory, valid.replace("responses/Sample", "responses/Simple"))
+                .endsWith("responses/Simple is not there; add it to components.responses");
         refused(directory, valid.replace("required: [id,", "required: [ids,"))
                 .isEqualTo("schema Sample: requires ids, which is not among its properties");
         refused(directory, valid.replace("        shape:", "        class:"))
@@ -214,6 +219,21 @@ final class GeneratorTest {
                         output.resolve(PACKAGE).resolve("RowDto.java").toString(),
                         caller.toString());
         return errors.toString();
+    }
+
+    @Test
+    void aRequestGetsNoView(@TempDir Path output) throws Exception {
+        Path document = output.resolve("openapi.yaml");
+        Files.writeString(
+                document,
+                Files.readString(GOLDEN.resolve("openapi.yaml"))
+                        + "    SampleRequest: {type: object, properties: {name: {type: string}}}\n");
+
+        generate(document, output);
+
+        assertThat(output.resolve(PACKAGE).resolve("SampleRequestDto.java")).exists();
+        assertThat(output.resolve(PACKAGE).resolve("view").toFile().list())
+                .containsExactlyInAnyOrder("SampleView.java", "PartView.java");
     }
 
     private org.assertj.core.api.AbstractStringAssert<?> refused(Path directory, String yaml)

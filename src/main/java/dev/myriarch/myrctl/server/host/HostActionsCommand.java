@@ -3,11 +3,15 @@ package dev.myriarch.myrctl.server.host;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
-import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.server.ActionOptions;
 import dev.myriarch.myrctl.server.AgentSelection;
 import dev.myriarch.myrctl.server.ReasonOption;
 import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.ActionAcceptedView;
+import dev.myriarch.platform.gen.view.RefusedHostView;
+import dev.myriarch.platform.gen.view.View;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,9 +58,9 @@ public final class HostActionsCommand {
                 cli,
                 server ->
                         server.post(
-                                Operation.REVOKE_HOST_CREDENTIAL,
+                                ActionAcceptedView.REVOKE_HOST_CREDENTIAL,
                                 Map.of("id", id),
-                                new Value.Mapping(reason.body())),
+                                reason.body()),
                 ActionOptions::message);
     }
 
@@ -65,12 +69,12 @@ public final class HostActionsCommand {
             description =
                     "Lists the hosts whose credential the server refused in the last hour, with the cause.")
     int refused(@Mixin ActionOptions options) {
-        return options.run(
-                cli,
-                server ->
-                        new Value.Mapping(
-                                Map.of("items", new Value.Sequence(RefusedHostTable.read(server)))),
-                hosts -> RefusedHostTable.text(ResponseFields.list(hosts, "items")));
+        try (RestClient server = options.connect(cli)) {
+            List<RefusedHostView> hosts = RefusedHostTable.read(server);
+            Value page = new Value.Mapping(Map.of("items", View.sequence(hosts)));
+            options.print(cli, page, () -> RefusedHostTable.text(hosts));
+            return 0;
+        }
     }
 
     @Command(

@@ -6,13 +6,15 @@ import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.server.ActionOptions;
 import dev.myriarch.myrctl.server.ReasonOption;
 import dev.myriarch.myrctl.server.TokenCommand;
 import dev.myriarch.myrctl.view.Terms;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.ActionAcceptedView;
+import dev.myriarch.platform.gen.view.EnrollmentTokenListView;
+import dev.myriarch.platform.gen.view.EnrollmentTokenView;
+import dev.myriarch.platform.gen.view.RefusedHostView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +68,7 @@ final class HostAdmitCommand {
             Map<String, Value> body = reason.body();
             body.put("asToken", Value.of(asToken));
             if (token != null) {
-                body.put("token", TokenCommand.find(server, token, true, asToken).at("id"));
+                body.put("token", Value.of(TokenCommand.find(server, token, true, asToken).id()));
             }
             ids =
                     ids.stream()
@@ -87,10 +89,9 @@ final class HostAdmitCommand {
             for (List<String> batch :
                     chosen.stream().gather(Gatherers.windowFixed(IDS_PER_REQUEST)).toList()) {
                 body.put("ids", Value.ofTexts(batch));
-                options.printNext(
-                        cli,
-                        server.post(Operation.ADMIT_HOSTS, Map.of(), new Value.Mapping(body)),
-                        ActionOptions::message);
+                ActionAcceptedView result =
+                        server.post(ActionAcceptedView.ADMIT_HOSTS, Map.of(), body);
+                options.printNext(cli, result.raw(), () -> ActionOptions.message(result));
             }
             return 0;
         }
@@ -101,13 +102,10 @@ final class HostAdmitCommand {
      * by name, because a refused peer can claim any name.
      */
     private static String restoredToken(CliContext cli, RestClient server, String name) {
-        List<Value> found =
-                ResponseFields.list(
-                                server.get(Operation.LIST_ENROLLMENT_TOKENS, Map.of(), List.of()),
-                                "items")
-                        .stream()
-                        .filter(each -> ResponseFields.text(each, "name").equals(name))
-                        .filter(each -> ResponseFields.text(each, "awaitsAdmission").equals("true"))
+        List<EnrollmentTokenView> found =
+                server.get(EnrollmentTokenListView.LIST_ENROLLMENT_TOKENS).items().stream()
+                        .filter(each -> each.name().equals(name))
+                        .filter(each -> each.awaitsAdmission())
                         .toList();
         if (found.size() != 1) {
             throw CommandException.trouble(
@@ -119,18 +117,16 @@ final class HostAdmitCommand {
                         OutputText.plain(
                                 "enrollment token %s: %s"
                                         .formatted(name, Terms.tokenNotesOf(found.getFirst()))));
-        return ResponseFields.text(found.getFirst(), "id");
+        return found.getFirst().id();
     }
 
     /** Prints them with the prompt, so that the output is only the result. */
-    private List<String> choose(CliContext cli, List<Value> refused) {
+    private List<String> choose(CliContext cli, List<RefusedHostView> refused) {
         Set<String> named = Set.copyOf(ids);
-        List<Value> shown =
+        List<RefusedHostView> shown =
                 refused.stream()
                         .filter(each ->
-                                all
-                                        ? ResponseFields.text(each, "admission").equals("ready")
-                                        : named.contains(ResponseFields.text(each, "id")))
+                                all ? each.admission().equals("ready") : named.contains(each.id()))
                         .toList();
         if (!shown.isEmpty()) {
             cli.err().print(RefusedHostTable.text(shown));
@@ -143,6 +139,6 @@ final class HostAdmitCommand {
                                     + "; myrctl host refused says why. Admit a host that was installed after the backup with its ID and --token");
         }
         cli.err().flush();
-        return all ? shown.stream().map(each -> ResponseFields.text(each, "id")).toList() : ids;
+        return all ? shown.stream().map(each -> each.id()).toList() : ids;
     }
 }

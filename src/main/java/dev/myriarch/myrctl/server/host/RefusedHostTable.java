@@ -1,11 +1,10 @@
 package dev.myriarch.myrctl.server.host;
 
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.Column;
 import dev.myriarch.myrctl.view.TextTable;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.RefusedHostListView;
+import dev.myriarch.platform.gen.view.RefusedHostView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,17 +17,16 @@ final class RefusedHostTable {
     private RefusedHostTable() {}
 
     /** All pages. An entry that moves to another page meanwhile is listed at most once. */
-    static List<Value> read(RestClient server) {
-        Map<String, Value> all = new LinkedHashMap<>();
+    static List<RefusedHostView> read(RestClient server) {
+        Map<String, RefusedHostView> all = new LinkedHashMap<>();
         for (int page = 0; page < MAX_PAGES; page++) {
             List<RestClient.Parameter> query =
                     List.of(
                             new RestClient.Parameter("limit", Integer.toString(PAGE)),
                             new RestClient.Parameter("offset", Integer.toString(page * PAGE)));
-            List<Value> items =
-                    ResponseFields.list(
-                            server.get(Operation.LIST_REFUSED_HOSTS, Map.of(), query), "items");
-            items.forEach(item -> all.put(ResponseFields.text(item, "id"), item));
+            List<RefusedHostView> items =
+                    server.get(RefusedHostListView.LIST_REFUSED_HOSTS, Map.of(), query).items();
+            items.forEach(item -> all.put(item.id(), item));
             if (items.size() < PAGE) {
                 break;
             }
@@ -36,18 +34,18 @@ final class RefusedHostTable {
         return List.copyOf(all.values());
     }
 
-    static String text(List<Value> hosts) {
+    static String text(List<RefusedHostView> hosts) {
         return hosts.isEmpty()
                 ? "no credential was refused in the last hour\n"
                 : TextTable.of(
                         List.of(
-                                Column.of("ID", "id"),
-                                Column.of("HOST", "hostName"),
-                                Column.of("FLEET", "fleet"),
-                                Column.of("ADDRESS", "address"),
-                                Column.of("CAUSE", "cause"),
-                                Column.of("ADMISSION", "admission"),
-                                Column.of("DETAIL", "detail")),
+                                Column.of("ID", row -> row.id()),
+                                Column.of("HOST", row -> row.hostName()),
+                                Column.of("FLEET", row -> row.fleet()),
+                                Column.of("ADDRESS", row -> row.address()),
+                                Column.of("CAUSE", row -> row.cause()),
+                                Column.of("ADMISSION", row -> row.admission()),
+                                Column.of("DETAIL", row -> row.detail())),
                         hosts);
     }
 }

@@ -1,6 +1,5 @@
 package dev.myriarch.myrctl.server.status;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FormatOption;
@@ -11,10 +10,13 @@ import dev.myriarch.myrctl.server.ServerOptions;
 import dev.myriarch.myrctl.view.HistoryDescription;
 import dev.myriarch.myrctl.view.TerminalText;
 import dev.myriarch.myrctl.view.WarningText;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.FleetHistoryOverviewView;
+import dev.myriarch.platform.gen.view.FleetHistoryView;
+import dev.myriarch.platform.gen.view.View;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,35 +71,34 @@ public final class FleetStatusCommand implements Callable<Integer> {
             throw CommandException.trouble("--limit must be from 1 to " + MAX_REVISIONS);
         }
         try (RestClient server = options.connect(cli)) {
-            Value history =
-                    fleet == null
-                            ? server.get(
-                                    Operation.LIST_FLEET_HISTORY,
-                                    Map.of(),
-                                    List.of(
-                                            new RestClient.Parameter(
-                                                    "limit", Integer.toString(limit))))
-                            : server.get(
-                                    Operation.GET_FLEET_HISTORY, Map.of("name", fleet), List.of());
             if (fleet == null) {
-                // Scripts expect the table's header in the first line of standard output.
-                WarningText.ofOverview(history, _ -> true).forEach(cli.err()::println);
-                cli.err().flush();
+                printOverview(server, format);
+            } else {
+                FleetHistoryView history =
+                        server.get(FleetHistoryView.GET_FLEET_HISTORY, Map.of("name", fleet));
+                String text = HistoryDescription.ofFleet(history, limit);
+                print(format, history, () -> TerminalText.of(cli, history.raw(), text));
             }
-            cli.out()
-                    .print(
-                            OutputText.structured(format, history)
-                                    .map(text -> text + "\n")
-                                    .orElseGet(() -> text(history)));
             return 0;
         }
     }
 
-    private String text(Value history) {
-        if (fleet != null) {
-            return TerminalText.of(cli, history, HistoryDescription.ofFleet(history, limit));
-        }
-        String table = HistoryDescription.ofAll(history);
-        return table + TerminalText.notes(cli, table);
+    private void printOverview(RestClient server, String format) {
+        var latest = new RestClient.Parameter("limit", Integer.toString(limit));
+        FleetHistoryOverviewView overview =
+                server.get(FleetHistoryOverviewView.LIST_FLEET_HISTORY, Map.of(), List.of(latest));
+        // Scripts expect the table's header in the first line of standard output.
+        WarningText.ofOverview(overview, _ -> true).forEach(cli.err()::println);
+        cli.err().flush();
+        String table = HistoryDescription.ofAll(overview);
+        print(format, overview, () -> table + TerminalText.notes(cli, table));
+    }
+
+    private void print(String format, View response, Supplier<String> text) {
+        cli.out()
+                .print(
+                        OutputText.structured(format, response.raw())
+                                .map(each -> each + "\n")
+                                .orElseGet(text));
     }
 }

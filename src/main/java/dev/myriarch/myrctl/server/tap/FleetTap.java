@@ -5,11 +5,13 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.pipeline.SampleFiles;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import dev.myriarch.myrctl.server.AgentIdResolver;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.AgentDetailView;
+import dev.myriarch.platform.gen.view.AgentSummaryPageView;
+import dev.myriarch.platform.gen.view.AgentSummaryView;
+import dev.myriarch.platform.gen.view.TemporaryChangePlanView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,22 +40,20 @@ public record FleetTap(
     public static FleetTap plan(
             RestClient server, String fleet, String pipeline, Optional<String> agent) {
         List<String> obstacles = new ArrayList<>();
-        for (Value each :
+        for (AgentSummaryView each :
                 agent.map(name -> List.of(named(server, fleet, name)))
                         .orElseGet(() -> online(server, fleet))) {
-            String id = ResponseFields.text(each, "id");
-            String host = ResponseFields.text(each, "hostname");
-            Value plan =
+            String host = each.hostname();
+            TemporaryChangePlanView plan =
                     server.post(
-                            Operation.PLAN_TEMPORARY_CHANGE,
-                            Map.of("id", id),
-                            new Value.Mapping(request(pipeline)));
-            if (plan.at("allowed").equals(Value.of(true))) {
-                return new FleetTap(server, id, host, pipeline, plan.at("warnings").textsOrEmpty());
+                            TemporaryChangePlanView.PLAN_TEMPORARY_CHANGE,
+                            Map.of("id", each.id()),
+                            request(pipeline));
+            if (plan.allowed()) {
+                return new FleetTap(server, each.id(), host, pipeline, plan.warnings());
             }
             obstacles.add(
-                    "the host %s cannot be tapped: %s"
-                            .formatted(host, ResponseFields.text(plan, "obstacle.reason")));
+                    "the host %s cannot be tapped: %s".formatted(host, plan.obstacle().reason()));
         }
         throw refusal(
                 obstacles.isEmpty()
@@ -100,24 +100,24 @@ public record FleetTap(
                 "reason", Value.of("myrctl edit"));
     }
 
-    private static Value named(RestClient server, String fleet, String agent) {
+    private static AgentSummaryView named(RestClient server, String fleet, String agent) {
         Map<String, String> path = Map.of("id", AgentIdResolver.id(server, agent));
-        Value summary = server.get(Operation.GET_AGENT, path, List.of()).at("summary");
-        if (!ResponseFields.text(summary, "fleetName").equals(fleet)) {
+        AgentSummaryView summary = server.get(AgentDetailView.GET_AGENT, path).summary();
+        if (!summary.fleetName().equals(fleet)) {
             throw refusal(
                     "%s is not in the fleet %s; name one of its agents".formatted(agent, fleet));
         }
         return summary;
     }
 
-    private static List<Value> online(RestClient server, String fleet) {
+    private static List<AgentSummaryView> online(RestClient server, String fleet) {
         List<Parameter> query =
                 List.of(
                         new Parameter("fleet", fleet),
                         new Parameter("kind", "collector"),
                         new Parameter("status", "online"),
                         new Parameter("limit", String.valueOf(MAX_CANDIDATES)));
-        return ResponseFields.list(server.get(Operation.LIST_AGENTS, Map.of(), query), "items");
+        return server.get(AgentSummaryPageView.LIST_AGENTS, Map.of(), query).items();
     }
 
     private static CommandException refusal(String message) {

@@ -1,5 +1,7 @@
 package dev.myriarch.myrctl.server.tap;
 
+import static dev.myriarch.myrctl.cli.OutputText.plain;
+
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.otlp.OtlpRequests;
 import dev.myriarch.lib.otlp.OtlpSignal;
@@ -9,16 +11,18 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.cli.Interruption;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
-import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.pipeline.SampleFiles;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.repo.SampleSaveOptions;
 import dev.myriarch.myrctl.server.ActionOptions;
 import dev.myriarch.myrctl.server.AgentIdResolver;
 import dev.myriarch.myrctl.server.ReasonOption;
 import dev.myriarch.myrctl.view.SampleText;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.AgentDetailView;
+import dev.myriarch.platform.gen.view.AgentSummaryView;
+import dev.myriarch.platform.gen.view.PipelineGraphView;
+import dev.myriarch.platform.gen.view.SampledRecordView;
+import dev.myriarch.platform.gen.view.TemporaryChangePlanView;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,20 +112,19 @@ public final class TapCommand implements Callable<Integer> {
         try (RestClient server = options.connect(cli)) {
             Map<String, String> path =
                     Map.of("id", AgentIdResolver.id(server, agent.replaceFirst("^agents?/", "")));
-            Value summary = server.get(Operation.GET_AGENT, path, List.of()).at("summary");
-            String host = ResponseFields.text(summary, "hostname");
-            Value graph = server.get(Operation.GET_AGENT_PIPELINES, path, List.of());
+            AgentSummaryView summary = server.get(AgentDetailView.GET_AGENT, path).summary();
+            String host = summary.hostname();
+            PipelineGraphView graph = server.get(PipelineGraphView.GET_AGENT_PIPELINES, path);
             String chosen = pipeline(graph);
             Value.Mapping request = request(chosen);
-            Value plan = server.post(Operation.PLAN_TEMPORARY_CHANGE, path, request);
+            TemporaryChangePlanView plan =
+                    server.post(TemporaryChangePlanView.PLAN_TEMPORARY_CHANGE, path, request);
             requireAllowed(plan);
             Optional<SampleSaveOptions.Destination> destination =
-                    save.prepare(cli, ResponseFields.text(summary, "fleetName"), host, chosen);
-            plan.at("warnings").textsOrEmpty().forEach(each -> remark("warning: " + each));
+                    save.prepare(cli, summary.fleetName(), host, chosen);
+            plan.warnings().forEach(each -> remark("warning: " + each));
             prompt.ask(
-                    cli,
-                    OutputText.plain(
-                            "Restart the collector on %s to sample %s".formatted(host, chosen)));
+                    cli, plain("Restart the collector on %s to sample %s".formatted(host, chosen)));
             try (Interruption interruption = Interruption.watch(cli)) {
                 OtlpSignal signal = OtlpSignal.ofPipeline(chosen).orElseThrow();
                 TapSample result =
@@ -149,10 +152,10 @@ public final class TapCommand implements Callable<Integer> {
         }
     }
 
-    private String pipeline(Value graph) {
+    private String pipeline(PipelineGraphView graph) {
         List<String> known =
-                ResponseFields.list(graph, "pipelines").stream()
-                        .map(each -> ResponseFields.text(each, "id"))
+                graph.pipelines().stream()
+                        .map(each -> each.id())
                         .filter(id -> OtlpSignal.ofPipeline(id).isPresent())
                         .toList();
         String given = pipeline;
@@ -164,18 +167,18 @@ public final class TapCommand implements Callable<Integer> {
             return given;
         }
         throw CommandException.trouble(
-                OutputText.plain(
+                plain(
                         known.isEmpty()
                                 ? "the agent has no pipeline of logs, metrics or traces"
                                 : "choose a pipeline with --pipeline: "
                                         + String.join(", ", known)));
     }
 
-    private static List<String> processors(Value graph, String pipeline) {
-        return ResponseFields.list(graph, "pipelines").stream()
-                .filter(each -> ResponseFields.text(each, "id").equals(pipeline))
-                .flatMap(each -> ResponseFields.list(each, "processors").stream())
-                .map(each -> ResponseFields.text(each, "id"))
+    private static List<String> processors(PipelineGraphView graph, String pipeline) {
+        return graph.pipelines().stream()
+                .filter(each -> each.id().equals(pipeline))
+                .flatMap(each -> each.processors().stream())
+                .map(each -> each.id())
                 .toList();
     }
 
@@ -191,24 +194,24 @@ public final class TapCommand implements Callable<Integer> {
         return new Value.Mapping(body);
     }
 
-    private static void requireAllowed(Value plan) {
-        if (!plan.at("allowed").equals(Value.of(true))) {
-            String message = OutputText.plain(ResponseFields.text(plan, "obstacle.reason"));
-            throw ResponseFields.text(plan, "obstacle.code").equals("role")
+    private static void requireAllowed(TemporaryChangePlanView plan) {
+        if (!plan.allowed()) {
+            String message = plain(plan.obstacle().reason());
+            throw plan.obstacle().code().equals("role")
                     ? CommandException.notPermitted(message)
                     : CommandException.negative(
-                            plan.at("obstacle").at("forceable").equals(Value.of(true))
+                            plan.obstacle().forceable()
                                     ? message + "; --force starts the tap anyway"
                                     : message);
         }
     }
 
-    private void print(OtlpSignal signal, Value item) {
+    private void print(OtlpSignal signal, SampledRecordView item) {
         if (!isSummaryOnly) {
             options.printNext(
                     cli,
-                    typed("record", item.entriesOrEmpty()),
-                    _ -> SampleText.record(signal, item));
+                    typed("record", item.raw().entriesOrEmpty()),
+                    () -> SampleText.record(signal, item));
             if (cli.out().checkError()) {
                 throw CommandException.trouble("the standard output is closed");
             }
@@ -219,11 +222,11 @@ public final class TapCommand implements Callable<Integer> {
         SampleSummary summary = SampleSummary.of(OtlpRequests.of(signal, result.items()));
         if (summary.records() > 0 || !options.isText()) {
             Map<String, Value> fields = new LinkedHashMap<>(summary.toValue().entriesOrEmpty());
-            fields.put("tap", result.change());
+            fields.put("tap", result.change().raw());
             options.printNext(
                     cli,
                     typed("summary", fields),
-                    _ -> (isSummaryOnly ? "" : "\n") + SampleText.summary(summary));
+                    () -> (isSummaryOnly ? "" : "\n") + SampleText.summary(summary));
         }
         result.missing().forEach(each -> remark("warning: " + each));
         if (summary.records() == 0) {
@@ -245,7 +248,7 @@ public final class TapCommand implements Callable<Integer> {
     }
 
     private void remark(String text) {
-        cli.err().println(OutputText.plain(text));
+        cli.err().println(plain(text));
         cli.err().flush();
     }
 }

@@ -4,10 +4,12 @@ import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.remote.RemoteException;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.server.RolloutWatch;
-import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.view.SampledRecordListView;
+import dev.myriarch.platform.gen.view.SampledRecordView;
+import dev.myriarch.platform.gen.view.TemporaryChangeView;
+import dev.myriarch.platform.gen.view.View;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,27 +34,27 @@ record TapSession(RestClient server, Map<String, String> agent, Consumer<String>
 
     private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(20);
 
-    TapSample run(Value.Mapping request, BooleanSupplier isInterrupted, Consumer<Value> onRecord) {
-        Value started =
-                uninterruptibly(
-                        () -> server.post(Operation.START_TEMPORARY_CHANGE, agent, request));
+    TapSample run(
+            Value.Mapping request,
+            BooleanSupplier isInterrupted,
+            Consumer<SampledRecordView> onRecord) {
+        TemporaryChangeView started =
+                uninterruptibly(() ->
+                        server.post(TemporaryChangeView.START_TEMPORARY_CHANGE, agent, request));
         Map<String, String> path = new HashMap<>(agent);
-        path.put("change", ResponseFields.text(started, "id"));
+        path.put("change", started.id());
         try {
-            long oneIn = ResponseFields.number(started, "oneIn");
+            long oneIn = started.oneIn();
             remarks.accept(
                     "waiting for the collector to restart; sampling %s until %s, or up to %s"
                             .formatted(
                                     oneIn > 1 ? "one record in " + oneIn : "every record",
-                                    ResponseFields.text(started, "endsAt")
-                                            .replaceFirst("\\.\\d+", ""),
-                                    Plural.of(
-                                            ResponseFields.number(started, "maxRecords"),
-                                            "record")));
-            List<Value> items = new ArrayList<>();
-            List<Value> states = new ArrayList<>(List.of(started));
+                                    started.endsAt().replaceFirst("\\.\\d+", ""),
+                                    Plural.of(started.maxRecords(), "record")));
+            List<SampledRecordView> items = new ArrayList<>();
+            List<TemporaryChangeView> states = new ArrayList<>(List.of(started));
             SamplingTime time = new SamplingTime(System.nanoTime());
-            Value last =
+            TemporaryChangeView last =
                     new RolloutWatch(TIMEOUT)
                             .until(
                                     "the server did not report the end of the tap",
@@ -65,12 +67,12 @@ record TapSession(RestClient server, Map<String, String> agent, Consumer<String>
                                         return Optional.of(states.getLast())
                                                 .filter(TapSession::isOver);
                                     });
-            if (!ResponseFields.text(last, "message").isEmpty()) {
-                remarks.accept("the tap finished: " + ResponseFields.text(last, "message"));
+            if (!last.message().isEmpty()) {
+                remarks.accept("the tap finished: " + last.message());
             }
             return new TapSample(
                     isOver(last) ? awaitCount(path, last, isInterrupted) : last,
-                    items,
+                    items.stream().map(View::raw).toList(),
                     time.duration());
         } finally {
             end(path);
@@ -78,7 +80,8 @@ record TapSession(RestClient server, Map<String, String> agent, Consumer<String>
     }
 
     /** The collector's count follows its last records. The sample is of use without it. */
-    private Value awaitCount(Map<String, String> path, Value last, BooleanSupplier isInterrupted) {
+    private TemporaryChangeView awaitCount(
+            Map<String, String> path, TemporaryChangeView last, BooleanSupplier isInterrupted) {
         if (!isCounting(last)) {
             return last;
         }
@@ -91,7 +94,8 @@ record TapSession(RestClient server, Map<String, String> agent, Consumer<String>
                                             ? Optional.of(last)
                                             : Optional.of(
                                                             server.get(
-                                                                    Operation.GET_TEMPORARY_CHANGE,
+                                                                    TemporaryChangeView
+                                                                            .GET_TEMPORARY_CHANGE,
                                                                     path,
                                                                     List.of()))
                                                     .filter(change -> !isCounting(change)));
@@ -100,22 +104,18 @@ record TapSession(RestClient server, Map<String, String> agent, Consumer<String>
         }
     }
 
-    private static boolean isCounting(Value change) {
-        return ResponseFields.text(change, "state").equals("finished")
-                && ResponseFields.text(change, "missingCount").equals("pending");
+    private static boolean isCounting(TemporaryChangeView change) {
+        return change.state().equals("finished") && change.missingCount().equals("pending");
     }
 
-    private Value timedPoll(
+    private TemporaryChangeView timedPoll(
             Map<String, String> path,
-            List<Value> items,
-            Consumer<Value> onRecord,
+            List<SampledRecordView> items,
+            Consumer<SampledRecordView> onRecord,
             SamplingTime time) {
         try {
-            Value change = poll(path, items, onRecord);
-            time.answered(
-                    System.nanoTime(),
-                    ResponseFields.text(change, "state").equals("starting"),
-                    items.size());
+            TemporaryChangeView change = poll(path, items, onRecord);
+            time.answered(System.nanoTime(), change.state().equals("starting"), items.size());
             return change;
         } catch (RemoteException e) {
             if (e.kind() == RemoteException.Kind.UNREACHABLE && time.missed()) {
@@ -127,29 +127,32 @@ record TapSession(RestClient server, Map<String, String> agent, Consumer<String>
     }
 
     /** Reads all new records. Returns the state of the tap. */
-    private Value poll(Map<String, String> path, List<Value> items, Consumer<Value> onRecord) {
-        Value page;
-        List<Value> added;
+    private TemporaryChangeView poll(
+            Map<String, String> path,
+            List<SampledRecordView> items,
+            Consumer<SampledRecordView> onRecord) {
+        SampledRecordListView page;
+        List<SampledRecordView> added;
         do {
-            String after = items.isEmpty() ? "0" : ResponseFields.text(items.getLast(), "sequence");
+            String after = items.isEmpty() ? "0" : items.getLast().sequenceText();
             page =
                     server.get(
-                            Operation.LIST_TEMPORARY_CHANGE_RECORDS,
+                            SampledRecordListView.LIST_TEMPORARY_CHANGE_RECORDS,
                             path,
                             List.of(new RestClient.Parameter("after", after)));
-            added = ResponseFields.list(page, "items");
+            added = page.items();
             items.addAll(added);
             added.forEach(onRecord);
-        } while (page.at("more").equals(Value.of(true)) && !added.isEmpty());
-        return page.at("change");
+        } while (page.more() && !added.isEmpty());
+        return page.change();
     }
 
-    private static boolean isOver(Value change) {
-        return List.of("finished", "ended").contains(ResponseFields.text(change, "state"));
+    private static boolean isOver(TemporaryChangeView change) {
+        return List.of("finished", "ended").contains(change.state());
     }
 
     /** An interrupt would abort the request, and could leave a tap that nothing ends. */
-    private static Value uninterruptibly(Supplier<Value> request) {
+    private static TemporaryChangeView uninterruptibly(Supplier<TemporaryChangeView> request) {
         try {
             return CompletableFuture.supplyAsync(request, Thread::startVirtualThread).join();
         } catch (CompletionException e) {
@@ -159,10 +162,11 @@ record TapSession(RestClient server, Map<String, String> agent, Consumer<String>
 
     private void end(Map<String, String> path) {
         try {
-            Value ended =
-                    uninterruptibly(
-                            () -> server.delete(Operation.END_TEMPORARY_CHANGE, path, List.of()));
-            String waitsFor = ResponseFields.text(ended, "removalWaitsFor");
+            TemporaryChangeView ended =
+                    uninterruptibly(() ->
+                            server.delete(
+                                    TemporaryChangeView.END_TEMPORARY_CHANGE, path, List.of()));
+            String waitsFor = ended.removalWaitsFor();
             if (!waitsFor.isEmpty()) {
                 remarks.accept("the restart that removes the tap is waiting: " + waitsFor);
             }

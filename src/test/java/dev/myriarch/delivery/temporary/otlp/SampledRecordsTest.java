@@ -10,6 +10,7 @@ import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.json.JsonException;
 import dev.myriarch.lib.proto.Otlp;
 import dev.myriarch.myrctl.view.LogLine;
+import dev.myriarch.platform.gen.view.SampledRecordView;
 import dev.myriarch.testing.TestRedactor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -101,7 +102,9 @@ class SampledRecordsTest {
                         .build()
                         .toByteArray();
         return LogLine.ofRecord(
-                new Value.Mapping(Map.of("record", debugLog.read(request).getFirst().record())));
+                new SampledRecordView(
+                        new Value.Mapping(
+                                Map.of("record", debugLog.read(request).getFirst().record()))));
     }
 
     private static Otlp.AnyValue list(Otlp.AnyValue... elements) {

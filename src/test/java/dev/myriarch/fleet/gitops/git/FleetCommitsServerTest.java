@@ -14,6 +14,7 @@ import dev.myriarch.myrctl.view.CommitDescription;
 import dev.myriarch.myrctl.view.CommitLines;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.gen.CommitSummaryDto;
+import dev.myriarch.platform.gen.view.CommitSummaryView;
 import dev.myriarch.testing.GitRepository;
 import dev.myriarch.testing.TestRepository;
 import java.nio.file.Path;
@@ -181,7 +182,7 @@ final class FleetCommitsServerTest {
                                 listed(FleetScope.EVERYTHING, blocked).stream()
                                         .<Value>map(CommitSummaryDto::toValue)
                                         .toList()))
-                .extracting(CommitDescription::status)
+                .extracting(row -> CommitDescription.status(new CommitSummaryView(row)))
                 .containsExactly(
                         "active",
                         "shipped with " + fix.substring(0, 7),

@@ -7,10 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Reads fields of API responses by path. A field that a server of another version omits reads as
- * empty.
- */
+/** Reads fields of JSON output by path, as a script would. A missing field reads as empty. */
 public final class ResponseFields {
     private ResponseFields() {}
 
