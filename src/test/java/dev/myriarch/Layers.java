@@ -26,7 +26,7 @@ final class Layers {
                     parts("db", ". embedded"),
                     parts("auth", "oidc token . pg api"),
                     parts("blueprint", ". collector entry render"),
-                    parts("gitops", "model schema parse validate sync io git pg api"),
+                    parts("gitops", "setting model schema parse validate sync io git pg api"),
                     parts(
                             "rollout",
                             "senders outage backlog graph expectation flow check . policy analysis decision engine plan marks controller io pg api"),

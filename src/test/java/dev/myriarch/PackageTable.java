@@ -251,7 +251,7 @@ final class PackageTable {
                         "blueprint.render: a fleet's self-telemetry has the interval of the data flow check",
                         "dataflow: each wave is checked against it",
                         "blueprint.collector: recognizes masking, and a renamed component continues the series of its old name",
-                        "gitops.model, gitops.sync: policies",
+                        "gitops.model, gitops.setting, gitops.sync: policies",
                         "version: the versions that fleets are to have"),
                 adapter(
                         "rollout.pg",

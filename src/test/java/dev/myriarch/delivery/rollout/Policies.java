@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout;
 
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Windows;
+import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
@@ -9,6 +10,9 @@ import dev.myriarch.fleet.gitops.model.RolloutPolicy.MaintenanceWindow;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.OnFailure;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.SiteLimit;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Wave;
+import dev.myriarch.fleet.gitops.setting.PolicySetting;
+import dev.myriarch.fleet.gitops.setting.PolicySettings;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.Selector;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +37,26 @@ public record Policies(PolicySnapshot policy) {
 
     public static Wave chosen(String name, Selector selector) {
         return new Wave(name, Optional.of(selector), Optional.empty(), Optional.empty(), false);
+    }
+
+    /** The default rules, with {@code pause} for these settings. */
+    public static DataFlowRules pausing(PolicySetting... settings) {
+        return new DataFlowRules(PolicySettings.of(List.of(settings), _ -> Value.of("pause")));
+    }
+
+    /** With the defaults for data flow and options. */
+    public static Gates gates(
+            boolean runningProof,
+            Optional<SiteLimit> siteLimit,
+            List<Freeze> freezes,
+            boolean differentPerson) {
+        return new Gates(
+                runningProof,
+                siteLimit,
+                freezes,
+                differentPerson,
+                DataFlowRules.DEFAULT,
+                PolicySettings.DEFAULT);
     }
 
     public Policies waves(Wave... waves) {
@@ -62,14 +86,14 @@ public record Policies(PolicySnapshot policy) {
         return with(
                 policy.onFailure(),
                 policy.windows(),
-                new Gates(true, Optional.of(new SiteLimit("site.id", limit)), List.of(), false));
+                gates(true, Optional.of(new SiteLimit("site.id", limit)), List.of(), false));
     }
 
     public Policies freezes(Freeze... freezes) {
         return with(
                 policy.onFailure(),
                 policy.windows(),
-                new Gates(true, Optional.empty(), List.of(freezes), false));
+                gates(true, Optional.empty(), List.of(freezes), false));
     }
 
     public Policies oneAtATime() {
@@ -83,16 +107,16 @@ public record Policies(PolicySnapshot policy) {
                         gates.freezes(),
                         gates.differentPerson(),
                         gates.dataFlow(),
-                        false,
-                        gates.joining(),
-                        true));
+                        gates.options()
+                                .with(PolicySetting.ROLLBACK_FAILED_AGENTS, Value.of(false))
+                                .with(PolicySetting.ONE_AT_A_TIME, Value.of(true))));
     }
 
     Policies differentPerson() {
         return with(
                 policy.onFailure(),
                 policy.windows(),
-                new Gates(true, Optional.empty(), List.of(), true));
+                gates(true, Optional.empty(), List.of(), true));
     }
 
     private Policies with(List<Wave> waves, int concurrent, FailureThreshold threshold) {

@@ -7,10 +7,8 @@ import dev.myriarch.fleet.gitops.model.RolloutPolicy.NoData;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.PrometheusServer;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Question;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.WaveCheck;
-import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.JsonObject;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -31,9 +29,9 @@ final class CheckJson {
                 entries.put("noData", Value.of(metrics.noData().text()));
             }
         }
-        entries.put("interval", duration(check.interval()));
+        entries.put("interval", PolicyJson.duration(check.interval()));
         entries.put("passes", Value.of(check.passes()));
-        entries.put("timeout", duration(check.timeout()));
+        entries.put("timeout", PolicyJson.duration(check.timeout()));
         return new Value.Mapping(entries);
     }
 
@@ -58,19 +56,15 @@ final class CheckJson {
         return new Value.Mapping(entries);
     }
 
-    private static Value duration(Duration duration) {
-        return Value.of(GoDuration.format(duration));
-    }
-
     static WaveCheck read(JsonObject check) {
         return new WaveCheck(
                 check.text("name"),
                 check.optionalObject("prometheus")
                         .<Question>map(server -> metrics(check, server))
                         .orElseGet(Question.Pipeline::new),
-                readDuration(check, "interval"),
+                PolicyJson.readDuration(check, "interval"),
                 (int) check.integer("passes", 1, Integer.MAX_VALUE),
-                readDuration(check, "timeout"));
+                PolicyJson.readDuration(check, "timeout"));
     }
 
     private static Question.Metrics metrics(JsonObject check, JsonObject server) {
@@ -90,11 +84,5 @@ final class CheckJson {
         return server.optionalText("secretEnv")
                 .<SecretReference>map(SecretReference.Environment::new)
                 .or(() -> server.optionalText("secretFile").map(SecretReference.File::new));
-    }
-
-    private static Duration readDuration(JsonObject check, String key) {
-        return GoDuration.parse(check.text(key))
-                .map(GoDuration::toDuration)
-                .orElseThrow(() -> check.invalid(key, "must be a duration"));
     }
 }

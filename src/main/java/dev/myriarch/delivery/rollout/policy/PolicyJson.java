@@ -7,17 +7,18 @@ import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.Joining;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.OnFailure;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.SiteLimit;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Wave;
+import dev.myriarch.fleet.gitops.setting.PolicySetting;
+import dev.myriarch.fleet.gitops.setting.PolicySettings;
+import dev.myriarch.fleet.gitops.setting.SettingType;
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.JsonObject;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -26,6 +27,12 @@ import java.util.Optional;
  * under their names in the repository, each with its value.
  */
 public final class PolicyJson {
+    /** What a stored policy without a {@code dataFlow} section means. */
+    private static final PolicySettings DATA_FLOW_NOT_STORED =
+            PolicySettings.of(
+                    PolicySetting.DATA_FLOW,
+                    each -> each.whenNotStored().orElse(each.type().defaultValue()));
+
     private PolicyJson() {}
 
     public static Value.Mapping write(PolicySnapshot policy) {
@@ -41,8 +48,9 @@ public final class PolicyJson {
         if (policy.gates().differentPerson()) {
             entries.put("approval", new Value.Mapping(Map.of("differentPerson", Value.of(true))));
         }
-        if (!policy.gates().dataFlow().equals(DataFlowRules.DEFAULT)) {
-            entries.put("dataFlow", dataFlow(policy.gates().dataFlow()));
+        PolicySettings dataFlow = policy.gates().dataFlow().settings();
+        if (!dataFlow.equals(DATA_FLOW_NOT_STORED)) {
+            entries.put("dataFlow", new Value.Mapping(settings(PolicySetting.DATA_FLOW, dataFlow)));
         }
         entries.put("healthWait", duration(policy.timing().healthWait()));
         entries.put("applyTimeout", duration(policy.timing().applyTimeout()));
@@ -50,15 +58,7 @@ public final class PolicyJson {
         entries.put("requireRunningProof", Value.of(policy.gates().runningProof()));
         entries.put("failureThreshold", threshold(policy.failureThreshold()));
         entries.put("onFailure", Value.of(policy.onFailure().text()));
-        if (policy.gates().rollbackFailedAgents()) {
-            entries.put("rollbackFailedAgents", Value.of(true));
-        }
-        if (policy.gates().oneAtATime()) {
-            entries.put("oneAtATime", Value.of(true));
-        }
-        if (policy.gates().joining() == Joining.WAVES) {
-            entries.put("joining", Value.of("waves"));
-        }
+        entries.putAll(settings(PolicySetting.OPTIONS, policy.gates().options()));
         entries.put("timezoneAttribute", Value.of(policy.windows().timezoneAttribute()));
         entries.put("defaultTimezone", Value.of(policy.windows().defaultTimezone()));
         entries.put(
@@ -100,28 +100,14 @@ public final class PolicyJson {
         return new Value.Mapping(entries);
     }
 
-    private static Value dataFlow(DataFlowRules rules) {
+    /** Leaves out what a missing key means, so that a new setting changes no stored form. */
+    private static Map<String, Value> settings(
+            List<PolicySetting> settings, PolicySettings values) {
         Map<String, Value> entries = new LinkedHashMap<>();
-        entries.put("enabled", Value.of(rules.enabled()));
-        entries.put("maxFailedPercent", Value.of(rules.maxFailedPercent()));
-        entries.put("maxRefusedPercent", Value.of(rules.maxRefusedPercent()));
-        entries.put("maxVolumeDropPercent", Value.of(rules.maxVolumeDropPercent()));
-        entries.put("failOnStalledQueue", Value.of(rules.failOnStalledQueue()));
-        entries.put("failOnMissingReports", Value.of(rules.failOnMissingReports()));
-        // Defaults are left out, so that a policy without these fields keeps its stored form.
-        if (rules.maxIncreaseFactor() != DataFlowRules.DEFAULT.maxIncreaseFactor()) {
-            entries.put("maxIncreaseFactor", Value.of(rules.maxIncreaseFactor()));
-        }
-        if (!rules.pauseOnNewWarnings()) {
-            entries.put("pauseOnNewWarnings", Value.of(false));
-        }
-        if (rules.pausesIfInconclusive()) {
-            entries.put("onInconclusive", Value.of("pause"));
-        }
-        if (rules.pausesOnUndeclaredEffect()) {
-            entries.put("onUndeclaredEffect", Value.of("pause"));
-        }
-        return new Value.Mapping(entries);
+        settings.stream()
+                .filter(each -> !each.whenNotStored().equals(Optional.of(values.value(each))))
+                .forEach(each -> entries.put(each.key(), values.value(each)));
+        return entries;
     }
 
     private static Value threshold(FailureThreshold threshold) {
@@ -131,7 +117,7 @@ public final class PolicyJson {
         return new Value.Mapping(entries);
     }
 
-    private static Value duration(Duration duration) {
+    static Value duration(Duration duration) {
         return Value.of(GoDuration.format(duration));
     }
 
@@ -153,7 +139,7 @@ public final class PolicyJson {
                         readDuration(policy, "offlineGracePeriod")),
                 new FailureThreshold(
                         integer(threshold, "maxFailed"), integer(threshold, "maxFailedPercent")),
-                OnFailure.valueOf(policy.text("onFailure").toUpperCase(Locale.ROOT)),
+                OnFailure.of(policy.text("onFailure")),
                 new Windows(
                         policy.text("timezoneAttribute"),
                         policy.text("defaultTimezone"),
@@ -170,28 +156,32 @@ public final class PolicyJson {
                         policy.optionalObject("approval")
                                 .map(approval -> approval.flag("differentPerson"))
                                 .orElse(false),
-                        policy.optionalObject("dataFlow")
-                                .map(PolicyJson::readDataFlow)
-                                .orElse(DataFlowRules.DEFAULT),
-                        policy.optionalFlag("rollbackFailedAgents").orElse(false),
-                        policy.has("joining") ? Joining.WAVES : Joining.IMMEDIATE,
-                        policy.optionalFlag("oneAtATime").orElse(false)));
+                        new DataFlowRules(
+                                policy.optionalObject("dataFlow")
+                                        .map(rules -> readSettings(PolicySetting.DATA_FLOW, rules))
+                                        .orElse(DATA_FLOW_NOT_STORED)),
+                        readSettings(PolicySetting.OPTIONS, policy)));
     }
 
-    private static DataFlowRules readDataFlow(JsonObject rules) {
-        return new DataFlowRules(
-                rules.flag("enabled"),
-                integer(rules, "maxFailedPercent"),
-                integer(rules, "maxRefusedPercent"),
-                integer(rules, "maxVolumeDropPercent"),
-                rules.flag("failOnStalledQueue"),
-                rules.flag("failOnMissingReports"),
-                rules.has("maxIncreaseFactor")
-                        ? rules.number("maxIncreaseFactor")
-                        : DataFlowRules.DEFAULT.maxIncreaseFactor(),
-                rules.optionalFlag("pauseOnNewWarnings").orElse(true),
-                rules.optionalText("onInconclusive").equals(Optional.of("pause")),
-                rules.optionalText("onUndeclaredEffect").equals(Optional.of("pause")));
+    private static PolicySettings readSettings(List<PolicySetting> settings, JsonObject stored) {
+        return PolicySettings.of(
+                settings,
+                each ->
+                        each.whenNotStored()
+                                .filter(_ -> !stored.has(each.key()))
+                                .orElseGet(() -> readSetting(each, stored)));
+    }
+
+    /** Checks no range, because another release may accept other values. */
+    private static Value readSetting(PolicySetting setting, JsonObject stored) {
+        String key = setting.key();
+        return switch (setting.type()) {
+            case SettingType.Flag _ -> Value.of(stored.flag(key));
+            case SettingType.Range _ -> Value.of(integer(stored, key));
+            case SettingType.Factor _ -> Value.of(stored.number(key));
+            case SettingType.Time _ -> duration(readDuration(stored, key));
+            case SettingType.Text _, SettingType.Choice _ -> Value.of(stored.text(key));
+        };
     }
 
     private static Wave readWave(JsonObject wave) {
@@ -211,7 +201,7 @@ public final class PolicyJson {
         return object.has(key) ? Optional.of(integer(object, key)) : Optional.empty();
     }
 
-    private static Duration readDuration(JsonObject policy, String key) {
+    static Duration readDuration(JsonObject policy, String key) {
         return GoDuration.parse(policy.text(key))
                 .map(GoDuration::toDuration)
                 .orElseThrow(() -> policy.invalid(key, "must be a duration"));

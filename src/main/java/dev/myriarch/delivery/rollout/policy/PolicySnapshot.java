@@ -10,6 +10,9 @@ import dev.myriarch.fleet.gitops.model.RolloutPolicy.OnFailure;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.SiteLimit;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Wave;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.setting.PolicySetting;
+import dev.myriarch.fleet.gitops.setting.PolicySettings;
+import dev.myriarch.lib.base.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,10 +38,7 @@ public record PolicySnapshot(
         OnFailure onFailure,
         Windows windows,
         Gates gates) {
-    private static final Duration HEALTH_WAIT = Duration.ofSeconds(60);
-    private static final Duration OFFLINE_GRACE = Duration.ofMinutes(15);
     private static final int BUILT_IN_CONCURRENT = 50;
-    private static final String TIMEZONE_ATTRIBUTE = "site.timezone";
 
     public PolicySnapshot {
         Objects.requireNonNull(source, "source");
@@ -134,14 +134,22 @@ public record PolicySnapshot(
 
     /** What applies where Git has no policy of the name that a fleet uses. */
     public static PolicySnapshot builtIn(RolloutKind kind, String serverTimezone) {
+        PolicySettings defaults = PolicySettings.DEFAULT;
         return new PolicySnapshot(
                 new Source(RolloutPolicy.DEFAULT_NAME, "", ""),
                 complete(List.of()),
                 BUILT_IN_CONCURRENT,
-                new Timing(HEALTH_WAIT, applyTimeout(kind), OFFLINE_GRACE),
-                complete(new FailureThreshold(0, 0)),
-                OnFailure.PAUSE,
-                new Windows(TIMEZONE_ATTRIBUTE, serverTimezone, List.of()),
+                new Timing(
+                        defaults.duration(PolicySetting.HEALTH_WAIT),
+                        applyTimeout(kind),
+                        defaults.duration(PolicySetting.OFFLINE_GRACE_PERIOD)),
+                complete(
+                        new FailureThreshold(
+                                defaults.integer(PolicySetting.MAX_FAILED),
+                                defaults.integer(PolicySetting.MAX_FAILED_PERCENT))),
+                OnFailure.of(defaults.text(PolicySetting.ON_FAILURE)),
+                new Windows(
+                        defaults.text(PolicySetting.TIMEZONE_ATTRIBUTE), serverTimezone, List.of()),
                 Gates.DEFAULT);
     }
 
@@ -217,6 +225,11 @@ public record PolicySnapshot(
     }
 
     private PolicySnapshot withoutAgentRollback(OnFailure newOnFailure, DataFlowRules dataFlow) {
+        // The configuration has run before, so offline agents need no second rollout.
+        PolicySettings options =
+                gates.options()
+                        .with(PolicySetting.JOINING, Value.of("immediate"))
+                        .with(PolicySetting.ROLLBACK_FAILED_AGENTS, Value.of(false));
         return new PolicySnapshot(
                 source,
                 waves,
@@ -231,11 +244,7 @@ public record PolicySnapshot(
                         gates.freezes(),
                         gates.differentPerson(),
                         dataFlow,
-                        false,
-                        // The configuration has run before, so offline agents need no second
-                        // rollout.
-                        RolloutPolicy.Joining.IMMEDIATE,
-                        gates.oneAtATime()));
+                        options));
     }
 
     /** The keys that the selectors of the waves look at. */

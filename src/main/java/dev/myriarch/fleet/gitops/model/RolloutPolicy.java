@@ -1,6 +1,8 @@
 package dev.myriarch.fleet.gitops.model;
 
 import dev.myriarch.fleet.gitops.model.Executor.SecretReference;
+import dev.myriarch.fleet.gitops.setting.PolicySetting;
+import dev.myriarch.fleet.gitops.setting.PolicySettings;
 import dev.myriarch.platform.domain.Selector;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -162,6 +164,10 @@ public record RolloutPolicy(
         PAUSE,
         ROLLBACK;
 
+        public static OnFailure of(String text) {
+            return valueOf(text.toUpperCase(Locale.ROOT));
+        }
+
         /** Spelling in the repository. */
         public String text() {
             return name().toLowerCase(Locale.ROOT);
@@ -213,9 +219,7 @@ public record RolloutPolicy(
      * @param siteLimit how many agents of a site change at the same time
      * @param freezes times in which nothing starts, whatever the windows say
      * @param differentPerson whether nobody may approve a change of their own
-     * @param rollbackFailedAgents whether a failed agent of a configuration rollout is offered its
-     *     previous configuration at once
-     * @param oneAtATime whether an agent restarts only while no other agent of its fleet does
+     * @param options of {@link PolicySetting#OPTIONS}
      */
     public record Gates(
             boolean runningProof,
@@ -223,30 +227,32 @@ public record RolloutPolicy(
             List<Freeze> freezes,
             boolean differentPerson,
             DataFlowRules dataFlow,
-            boolean rollbackFailedAgents,
-            Joining joining,
-            boolean oneAtATime) {
-        public static final Gates DEFAULT = new Gates(true, Optional.empty(), List.of(), false);
+            PolicySettings options) {
+        public static final Gates DEFAULT =
+                new Gates(
+                        PolicySettings.DEFAULT.flag(PolicySetting.REQUIRE_RUNNING_PROOF),
+                        Optional.empty(),
+                        List.of(),
+                        PolicySettings.DEFAULT.flag(PolicySetting.DIFFERENT_PERSON),
+                        DataFlowRules.DEFAULT,
+                        PolicySettings.DEFAULT);
 
         public Gates {
             freezes = List.copyOf(freezes);
         }
 
-        /** With the defaults for data flow, rollback of failed agents and joining. */
-        public Gates(
-                boolean runningProof,
-                Optional<SiteLimit> siteLimit,
-                List<Freeze> freezes,
-                boolean differentPerson) {
-            this(
-                    runningProof,
-                    siteLimit,
-                    freezes,
-                    differentPerson,
-                    DataFlowRules.DEFAULT,
-                    false,
-                    Joining.IMMEDIATE,
-                    false);
+        public boolean rollbackFailedAgents() {
+            return options.flag(PolicySetting.ROLLBACK_FAILED_AGENTS);
+        }
+
+        public Joining joining() {
+            return options.text(PolicySetting.JOINING).equals("immediate")
+                    ? Joining.IMMEDIATE
+                    : Joining.WAVES;
+        }
+
+        public boolean oneAtATime() {
+            return options.flag(PolicySetting.ONE_AT_A_TIME);
         }
     }
 

@@ -5,98 +5,64 @@ import dev.myriarch.fleet.gitops.model.Issues;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.FreezeTime;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.Joining;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.SiteLimit;
 import dev.myriarch.fleet.gitops.model.TextForm;
+import dev.myriarch.fleet.gitops.setting.PolicySetting;
+import dev.myriarch.fleet.gitops.setting.PolicySettings;
 import dev.myriarch.platform.domain.IssueCode;
-import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
-import java.util.Locale;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads what a rollout policy asks for besides waves and windows. */
 final class GateDecoder {
     private GateDecoder() {}
 
-    static Gates decode(ObjectView spec, Issues issues) {
+    static Gates decode(ObjectView spec, PolicySettings settings, Issues issues) {
         Optional<SiteLimit> siteLimit =
                 spec.has("maxConcurrentPer")
                         ? Optional.of(siteLimit(spec.object("maxConcurrentPer")))
                         : Optional.empty();
-        return new Gates(
-                spec.flag("requireRunningProof", true),
-                siteLimit,
-                spec.objects("freezes").stream()
-                        .flatMap(view -> freeze(view, issues).stream())
-                        .toList(),
-                spec.has("approval") && spec.object("approval").flag("differentPerson", false),
-                spec.has("dataFlow")
-                        ? dataFlow(spec.object("dataFlow"), issues)
-                        : DataFlowRules.DEFAULT,
-                spec.flag("rollbackFailedAgents", false),
-                Joining.valueOf(spec.text("joining", "immediate").toUpperCase(Locale.ROOT)),
-                oneAtATime(spec, issues));
+        Gates gates =
+                new Gates(
+                        settings.flag(PolicySetting.REQUIRE_RUNNING_PROOF),
+                        siteLimit,
+                        spec.objects("freezes").stream()
+                                .flatMap(view -> freeze(view, issues).stream())
+                                .toList(),
+                        settings.flag(PolicySetting.DIFFERENT_PERSON),
+                        new DataFlowRules(
+                                PolicySettings.of(PolicySetting.DATA_FLOW, settings::value)),
+                        PolicySettings.of(PolicySetting.OPTIONS, settings::value));
+        checkConflicts(spec, settings, issues);
+        return gates;
     }
 
-    private static boolean oneAtATime(ObjectView spec, Issues issues) {
-        boolean isSet = spec.flag("oneAtATime", false);
-        if (isSet && spec.integer("maxConcurrent", 1) != 1) {
+    private static void checkConflicts(ObjectView spec, PolicySettings settings, Issues issues) {
+        for (PolicySetting each :
+                List.of(PolicySetting.ON_INCONCLUSIVE, PolicySetting.ON_UNDECLARED_EFFECT)) {
+            if (settings.text(each).equals("pause")
+                    && !settings.flag(PolicySetting.DATA_FLOW_ENABLED)) {
+                issues.warning(
+                        IssueCode.INVALID_FIELD,
+                        spec.object(each.section()).at(each.key()),
+                        "pause has no effect with enabled: false; remove one of the two");
+            }
+        }
+        boolean isOneAtATime = settings.flag(PolicySetting.ONE_AT_A_TIME);
+        if (isOneAtATime && spec.integer(PolicySetting.MAX_CONCURRENT.key(), 1) != 1) {
             issues.error(
                     IssueCode.POLICY_INVALID,
-                    spec.at("maxConcurrent"),
+                    spec.at(PolicySetting.MAX_CONCURRENT.key()),
                     "oneAtATime allows one agent; remove maxConcurrent");
         }
-        if (isSet && spec.flag("rollbackFailedAgents", false)) {
+        if (isOneAtATime && settings.flag(PolicySetting.ROLLBACK_FAILED_AGENTS)) {
             issues.error(
                     IssueCode.POLICY_INVALID,
-                    spec.at("rollbackFailedAgents"),
+                    spec.at(PolicySetting.ROLLBACK_FAILED_AGENTS.key()),
                     "this restarts agents together if they fail together, which oneAtATime rules out; use onFailure: rollback");
         }
-        return isSet;
-    }
-
-    private static DataFlowRules dataFlow(ObjectView view, Issues issues) {
-        DataFlowRules defaults = DataFlowRules.DEFAULT;
-        boolean isEnabled = view.flag("enabled", defaults.enabled());
-        return new DataFlowRules(
-                isEnabled,
-                (int) view.integer("maxFailedPercent", defaults.maxFailedPercent()),
-                (int) view.integer("maxRefusedPercent", defaults.maxRefusedPercent()),
-                (int) view.integer("maxVolumeDropPercent", defaults.maxVolumeDropPercent()),
-                view.flag("failOnStalledQueue", defaults.failOnStalledQueue()),
-                view.flag("failOnMissingReports", defaults.failOnMissingReports()),
-                increaseFactor(view, issues),
-                view.flag("pauseOnNewWarnings", defaults.pauseOnNewWarnings()),
-                pauses(view, "onInconclusive", isEnabled, issues),
-                pauses(view, "onUndeclaredEffect", isEnabled, issues));
-    }
-
-    private static boolean pauses(ObjectView view, String field, boolean isEnabled, Issues issues) {
-        boolean pauses = view.text(field, "continue").equals("pause");
-        if (pauses && !isEnabled) {
-            issues.warning(
-                    IssueCode.INVALID_FIELD,
-                    view.at(field),
-                    "pause has no effect with enabled: false; remove one of the two");
-        }
-        return pauses;
-    }
-
-    private static double increaseFactor(ObjectView view, Issues issues) {
-        Optional<BigDecimal> written = view.number("maxIncreaseFactor");
-        double factor =
-                written.map(BigDecimal::doubleValue)
-                        .orElse(DataFlowRules.DEFAULT.maxIncreaseFactor());
-        if (factor != 0 && (factor < 2 || factor > 1000)) {
-            issues.error(
-                    IssueCode.POLICY_INVALID,
-                    view.at("maxIncreaseFactor"),
-                    "must be from 2 to 1000, or 0 to allow any increase, not "
-                            + written.orElseThrow());
-            return DataFlowRules.DEFAULT.maxIncreaseFactor();
-        }
-        return factor;
     }
 
     private static SiteLimit siteLimit(ObjectView view) {

@@ -8,27 +8,23 @@ import dev.myriarch.fleet.gitops.model.RolloutPolicy.OnFailure;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Timing;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Wave;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Windows;
+import dev.myriarch.fleet.gitops.setting.PolicySetting;
+import dev.myriarch.fleet.gitops.setting.PolicySettings;
 import dev.myriarch.platform.domain.IssueCode;
 import dev.myriarch.platform.domain.TimeZones;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads rollout policies. */
 final class PolicyDecoder {
-    private static final Duration HEALTH_WAIT = Duration.ofSeconds(60);
-    private static final Duration OFFLINE_GRACE = Duration.ofMinutes(15);
-    private static final String TIMEZONE_ATTRIBUTE = "site.timezone";
-
     private PolicyDecoder() {}
 
     static RolloutPolicy decode(ObjectMeta meta, ObjectView spec, Issues issues) {
-        ObjectView threshold = spec.object("failureThreshold");
+        PolicySettings settings = SettingDecoder.decode(spec, issues);
         Optional<String> defaultZone = spec.text("defaultTimezone").map(WindowDecoder::zoneId);
         if (defaultZone.isPresent() && TimeZones.find(defaultZone.get()).isEmpty()) {
             issues.error(
@@ -40,20 +36,22 @@ final class PolicyDecoder {
                 meta,
                 spec.text("displayName", meta.name()),
                 waves(spec, issues),
-                spec.flag("oneAtATime", false) ? 1 : (int) spec.integer("maxConcurrent", 0),
+                settings.flag(PolicySetting.ONE_AT_A_TIME)
+                        ? 1
+                        : settings.integer(PolicySetting.MAX_CONCURRENT),
                 new Timing(
-                        spec.duration("healthWait").orElse(HEALTH_WAIT),
+                        settings.duration(PolicySetting.HEALTH_WAIT),
                         spec.duration("applyTimeout"),
-                        spec.duration("offlineGracePeriod").orElse(OFFLINE_GRACE)),
+                        settings.duration(PolicySetting.OFFLINE_GRACE_PERIOD)),
                 new FailureThreshold(
-                        (int) threshold.integer("maxFailed", 0),
-                        (int) threshold.integer("maxFailedPercent", 0)),
-                OnFailure.valueOf(spec.text("onFailure", "pause").toUpperCase(Locale.ROOT)),
+                        settings.integer(PolicySetting.MAX_FAILED),
+                        settings.integer(PolicySetting.MAX_FAILED_PERCENT)),
+                OnFailure.of(settings.text(PolicySetting.ON_FAILURE)),
                 new Windows(
-                        spec.text("timezoneAttribute", TIMEZONE_ATTRIBUTE),
+                        settings.text(PolicySetting.TIMEZONE_ATTRIBUTE),
                         defaultZone,
                         WindowDecoder.decode(spec.objects("maintenanceWindows"), issues)),
-                GateDecoder.decode(spec, issues));
+                GateDecoder.decode(spec, settings, issues));
     }
 
     private static List<Wave> waves(ObjectView spec, Issues issues) {

@@ -1,7 +1,6 @@
 package dev.myriarch.fleet.gitops.schema;
 
 import static dev.myriarch.fleet.gitops.schema.SchemaFields.BOOL;
-import static dev.myriarch.fleet.gitops.schema.SchemaFields.COUNT;
 import static dev.myriarch.fleet.gitops.schema.SchemaFields.DISPLAY_NAME;
 import static dev.myriarch.fleet.gitops.schema.SchemaFields.DURATION;
 import static dev.myriarch.fleet.gitops.schema.SchemaFields.NO;
@@ -17,10 +16,14 @@ import static dev.myriarch.fleet.gitops.schema.SchemaFields.required;
 import static dev.myriarch.fleet.gitops.schema.SchemaFields.text;
 
 import dev.myriarch.fleet.gitops.model.TextForm;
+import dev.myriarch.fleet.gitops.schema.FieldType.Field;
 import dev.myriarch.fleet.gitops.schema.FieldType.IntType;
 import dev.myriarch.fleet.gitops.schema.FieldType.ObjectType;
+import dev.myriarch.fleet.gitops.setting.PolicySetting;
+import dev.myriarch.fleet.gitops.setting.SettingType;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.IssueCode;
+import java.util.stream.Stream;
 
 /** The fields of rollout policies. */
 final class PolicyFields {
@@ -53,6 +56,10 @@ final class PolicyFields {
                                     .wrongIs(IssueCode.CHECK_INVALID))
                     .exactlyOne("selector", "percent", "count");
 
+    private static final Field TIMEZONE =
+            optional("timezone", TEXT, "Time zone (IANA name, Windows ID or offset), or agent.")
+                    .or("agent");
+
     private static final ObjectType WINDOW =
             object(
                     optional("days", list(text(TextForm.WEEKDAY)), "Every day when empty."),
@@ -63,11 +70,7 @@ final class PolicyFields {
                             text(TextForm.TIME_OF_DAY),
                             "End of the window, in quotes; on the next day when it is not"
                                     + " after start."),
-                    optional(
-                                    "timezone",
-                                    TEXT,
-                                    "Time zone (IANA name, Windows ID or offset), or agent.")
-                            .or("agent"));
+                    TIMEZONE);
 
     private static final ObjectType SITE_LIMIT =
             object(
@@ -97,62 +100,9 @@ final class PolicyFields {
                             "end",
                             text(TextForm.TIME_OF_DAY),
                             "End time, in quotes; on the next day when it is not after start."),
-                    optional(
-                                    "timezone",
-                                    TEXT,
-                                    "Time zone (IANA name, Windows ID or offset), or agent.")
-                            .or("agent"));
+                    TIMEZONE);
 
-    private static final ObjectType DATA_FLOW =
-            object(
-                    optional("enabled", BOOL, "Whether waves are checked.").or(Value.of(true)),
-                    optional(
-                                    "maxFailedPercent",
-                                    new IntType(0, 100),
-                                    "An agent fails if an exporter drops more of its items; 100 disables the rule.")
-                            .or(Value.of(1)),
-                    optional(
-                                    "maxRefusedPercent",
-                                    new IntType(0, 100),
-                                    "An agent fails if a receiver refuses more of its items; 100 disables the rule.")
-                            .or(Value.of(1)),
-                    optional(
-                                    "maxVolumeDropPercent",
-                                    new IntType(0, 100),
-                                    "The rollout pauses if a wave's exported volume falls by more; 100 allows any drop.")
-                            .or(Value.of(50)),
-                    optional(
-                                    "failOnStalledQueue",
-                                    BOOL,
-                                    "Whether an agent fails if an exporter queues data and sends nothing.")
-                            .or(Value.of(true)),
-                    optional(
-                                    "failOnMissingReports",
-                                    BOOL,
-                                    "Whether an agent fails if its reports stop after the change.")
-                            .or(Value.of(true)),
-                    optional(
-                                    "maxIncreaseFactor",
-                                    NUMBER,
-                                    "The rollout pauses if items, memory or CPU rise by more than this factor, which is from 2 to 1000; 0 allows any increase.")
-                            .or(Value.of(3)),
-                    optional(
-                                    "pauseOnNewWarnings",
-                                    BOOL,
-                                    "Whether the rollout pauses if changed agents keep logging a new warning or error.")
-                            .or(Value.of(true)),
-                    optional(
-                                    "onInconclusive",
-                                    choice("continue", "pause"),
-                                    "What happens when no host can prove a change, for example without traffic.")
-                            .or("continue"),
-                    optional(
-                                    "onUndeclaredEffect",
-                                    choice("continue", "pause"),
-                                    "What happens when a change has an effect that it does not declare. With pause, the items of what it touches must stay within their measured noise.")
-                            .or("continue"));
-
-    static final ObjectType SPEC =
+    private static final ObjectType ORDERED =
             object(
                     DISPLAY_NAME,
                     optional(
@@ -160,85 +110,35 @@ final class PolicyFields {
                                     list(WAVE),
                                     "Waves, in order; defaults to a single wave with all agents.")
                             .wrongIs(IssueCode.WAVE_INVALID),
-                    optional(
-                                    "maxConcurrent",
-                                    COUNT,
-                                    "Maximum agents changing at once; 0 means unlimited.")
-                            .or(Value.of(0)),
-                    optional(
-                                    "oneAtATime",
-                                    BOOL,
-                                    "Whether an agent restarts only while no other agent of its fleet does: also in rollbacks, across"
-                                            + " rollouts, and after it missed one. Implies maxConcurrent: 1 and excludes rollbackFailedAgents.")
-                            .or(NO),
+                    field(PolicySetting.MAX_CONCURRENT),
+                    field(PolicySetting.ONE_AT_A_TIME),
                     optional(
                             "maxConcurrentPer",
                             SITE_LIMIT,
                             "Concurrency per site; unlimited if omitted."),
                     optional(
                             "approval",
-                            object(
-                                    optional(
-                                                    "differentPerson",
-                                                    BOOL,
-                                                    "Prevents people from approving their own commit or version choice.")
-                                            .or(NO)),
+                            section("approval"),
                             "Who may approve a wave; any operator if omitted."),
-                    optional("healthWait", DURATION, "How long an agent must stay healthy.")
-                            .or("60s"),
+                    field(PolicySetting.HEALTH_WAIT),
                     optional(
                             "applyTimeout",
                             TIMEOUT,
                             "Timeout per agent; defaults to 10m for configurations and 30m for versions."),
-                    optional(
-                                    "offlineGracePeriod",
-                                    DURATION,
-                                    "How long an agent may be offline before it is skipped, counted from when it left.")
-                            .or("15m"),
+                    field(PolicySetting.OFFLINE_GRACE_PERIOD),
                     optional(
                             "failureThreshold",
-                            object(
-                                    optional(
-                                                    "maxFailed",
-                                                    COUNT,
-                                                    "Number of failed agents in a wave; 0 disables it.")
-                                            .or(Value.of(0)),
-                                    optional(
-                                                    "maxFailedPercent",
-                                                    new IntType(0, 100),
-                                                    "Percentage of failed agents in a wave, not counting skipped and cancelled ones; 0 disables it.")
-                                            .or(Value.of(0))),
+                            section("failureThreshold"),
                             "When a wave fails. If both are 0, one failed agent is enough."),
                     optional(
                             "dataFlow",
-                            DATA_FLOW,
+                            section("dataFlow"),
                             "The data flow check of each wave, for fleets with selfTelemetry."),
-                    optional(
-                                    "requireRunningProof",
-                                    BOOL,
-                                    "Whether an agent fails if its effective configuration differs from the desired one.")
-                            .or(Value.of(true)),
-                    optional(
-                                    "onFailure",
-                                    choice("pause", "rollback"),
-                                    "What happens when a wave fails.")
-                            .or("pause"),
-                    optional(
-                                    "rollbackFailedAgents",
-                                    BOOL,
-                                    "Whether an agent that fails in a configuration rollout returns to its previous configuration at once. It still counts as failed.")
-                            .or(Value.of(false)),
-                    optional(
-                                    "joining",
-                                    choice("immediate", "waves"),
-                                    "How agents that enter a fleet get its configuration: without a rollout, or"
-                                            + " through the waves, with new agents on the last good revision until then. Only a fleet's configPolicy counts.")
-                            .or("immediate"),
-                    optional(
-                                    "timezoneAttribute",
-                                    TEXT,
-                                    "Attribute that holds an agent's time zone.")
-                            .or("site.timezone"),
+                    field(PolicySetting.REQUIRE_RUNNING_PROOF),
+                    field(PolicySetting.ON_FAILURE),
+                    field(PolicySetting.ROLLBACK_FAILED_AGENTS),
+                    field(PolicySetting.JOINING),
+                    field(PolicySetting.TIMEZONE_ATTRIBUTE),
                     optional(
                             "defaultTimezone",
                             TEXT,
@@ -254,5 +154,35 @@ final class PolicyFields {
                                     "Periods when no agent starts changing, even during a window.")
                             .wrongIs(IssueCode.WINDOW_INVALID));
 
+    /** Top-level settings that have no place above follow at the end. */
+    static final ObjectType SPEC =
+            object(
+                    Stream.concat(ORDERED.fields().stream(), section("").fields().stream())
+                            .distinct()
+                            .toArray(Field[]::new));
+
     private PolicyFields() {}
+
+    private static ObjectType section(String name) {
+        return object(
+                PolicySetting.in(name).stream().map(PolicyFields::field).toArray(Field[]::new));
+    }
+
+    private static Field field(PolicySetting setting) {
+        FieldType type =
+                switch (setting.type()) {
+                    case SettingType.Flag _ -> BOOL;
+                    case SettingType.Range range -> new IntType(range.min(), range.max());
+                    case SettingType.Factor _ -> NUMBER;
+                    case SettingType.Time _ -> DURATION;
+                    case SettingType.Text _ -> TEXT;
+                    case SettingType.Choice choice -> new FieldType.ChoiceType(choice.values());
+                };
+        // The schema shows a factor's default without a fraction.
+        Value fallback =
+                setting.type() instanceof SettingType.Factor factor
+                        ? Value.of(factor.byDefault())
+                        : setting.type().defaultValue();
+        return optional(setting.key(), type, setting.description()).or(fallback);
+    }
 }

@@ -7,7 +7,6 @@ import dev.myriarch.fleet.gitops.schema.FieldType.ChoiceType;
 import dev.myriarch.fleet.gitops.schema.FieldType.DurationType;
 import dev.myriarch.fleet.gitops.schema.FieldType.Field;
 import dev.myriarch.fleet.gitops.schema.FieldType.FreeMapType;
-import dev.myriarch.fleet.gitops.schema.FieldType.IntType;
 import dev.myriarch.fleet.gitops.schema.FieldType.KeyForm;
 import dev.myriarch.fleet.gitops.schema.FieldType.ListType;
 import dev.myriarch.fleet.gitops.schema.FieldType.MapType;
@@ -35,7 +34,6 @@ final class SchemaFields {
     static final FieldType TEXTS = list(TEXT);
     static final FieldType DURATION = new DurationType(false);
     static final FieldType TIMEOUT = new DurationType(true);
-    static final FieldType COUNT = new IntType(0, 1_000_000);
     static final FieldType WRITTEN = new WrittenType();
 
     /** Attributes, labels and what they are compared with. */

@@ -11,11 +11,13 @@ import static dev.myriarch.delivery.rollout.analysis.EffectLab.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.Configs;
+import dev.myriarch.delivery.rollout.Policies;
 import dev.myriarch.delivery.rollout.check.AnalysisJson;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
+import dev.myriarch.fleet.gitops.setting.PolicySetting;
 import dev.myriarch.lib.json.Json;
 import java.util.List;
 import java.util.Optional;
@@ -163,7 +165,8 @@ final class DeclaredRangesTest {
     @ParameterizedTest
     @CsvSource({"true", "false"})
     void onlyASourceThatMayBeIdleNeedsNoProof(boolean mayBeIdle) {
-        lab.fleet.rules = new DataFlowRules(true, 1, 1, 50, true, true, 3, true, true, true);
+        lab.fleet.rules =
+                Policies.pausing(PolicySetting.ON_INCONCLUSIVE, PolicySetting.ON_UNDECLARED_EFFECT);
         DeclaredEffect added = DeclaredEffect.of(APP, Optional.empty(), DeclaredEffect.Type.NEW);
         lab.fleet.expectations = Expectations.of(List.of(mayBeIdle ? added.possiblyIdle() : added));
         lab.canary(

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.Configs;
+import dev.myriarch.delivery.rollout.Policies;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
@@ -16,6 +17,7 @@ import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
+import dev.myriarch.fleet.gitops.setting.PolicySetting;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -42,8 +44,7 @@ final class EffectLab {
             new Configs(PLAIN, PLAIN.replace("include: a", "include: b"));
     static final ComponentRef APP = new ComponentRef(FlowComponentKind.RECEIVER, "file_log/app");
     static final ComponentRef FILTER = new ComponentRef(FlowComponentKind.PROCESSOR, "filter");
-    static final DataFlowRules STRICT =
-            new DataFlowRules(true, 1, 1, 50, true, true, 3, true, false, true);
+    static final DataFlowRules STRICT = Policies.pausing(PolicySetting.ON_UNDECLARED_EFFECT);
 
     final WrittenFleet fleet = new WrittenFleet();
     private Analysis latest = Analysis.begin(Instant.EPOCH, List.of());

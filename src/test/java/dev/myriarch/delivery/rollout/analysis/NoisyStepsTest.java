@@ -5,9 +5,11 @@ import static dev.myriarch.delivery.rollout.analysis.EffectLab.STRICT;
 import static dev.myriarch.delivery.rollout.analysis.EffectLab.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.rollout.Policies;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
+import dev.myriarch.fleet.gitops.setting.PolicySetting;
 import java.util.HashMap;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
@@ -161,7 +163,10 @@ final class NoisyStepsTest {
     void noisePausesAPolicyThatAsksAboutEveryUnprovenPartUntilItIsAccepted() {
         EffectLab lab =
                 withErraticHosts(
-                        new DataFlowRules(true, 1, 1, 50, true, true, 3, true, true, true), 1, 1);
+                        Policies.pausing(
+                                PolicySetting.ON_INCONCLUSIVE, PolicySetting.ON_UNDECLARED_EFFECT),
+                        1,
+                        1);
 
         assertThat(lab.run(8, 1)).startsWith("unproven:");
         assertThat(lab.run(40, 1)).startsWith("unproven:");

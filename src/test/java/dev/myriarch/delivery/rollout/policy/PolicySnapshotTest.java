@@ -15,7 +15,6 @@ import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.FreezeTime;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.Joining;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.MaintenanceWindow;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.NoData;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.OnFailure;
@@ -141,11 +140,9 @@ class PolicySnapshotTest {
                                                         LocalDateTime.parse("2027-01-04T06:00"),
                                                         Optional.of("Europe/Berlin")))),
                                 true,
-                                new DataFlowRules(
-                                        true, 2, 3, 40, false, false, 2.5, false, true, true),
-                                true,
-                                Joining.WAVES,
-                                true));
+                                rules(
+                                        "maxFailedPercent: 2, maxIncreaseFactor: 2.5, onInconclusive: pause"),
+                                gates("joining: waves\noneAtATime: true").options()));
         Value.Mapping stored = PolicyJson.write(policy);
         assertThat(PolicyJson.read(stored)).isEqualTo(policy);
         assertThat(stored.entries()).containsEntry("healthWait", Value.of("1.5s"));
@@ -155,8 +152,7 @@ class PolicySnapshotTest {
 
     @Test
     void storedFormLeavesOutAnalysisFieldsAtTheirDefaults() {
-        PolicySnapshot policy =
-                with(new DataFlowRules(true, 5, 1, 50, true, true, 3, true, false, false), false);
+        PolicySnapshot policy = with(rules("maxFailedPercent: 5"), false);
 
         Value.Mapping stored = PolicyJson.write(policy);
 
@@ -174,15 +170,16 @@ class PolicySnapshotTest {
 
     @Test
     void revertsAndRestartsNeverRollBackFailedAgents() {
-        DataFlowRules rules = new DataFlowRules(true, 5, 6, 50, true, true, 3, true, true, true);
+        DataFlowRules rules =
+                rules("maxFailedPercent: 5, onInconclusive: pause, onUndeclaredEffect: pause");
         PolicySnapshot policy = with(rules, true);
 
         assertThat(policy.pausingOnFailure()).isEqualTo(with(rules, false));
         assertThat(policy.allowingVolumeDrop())
                 .isEqualTo(
                         with(
-                                new DataFlowRules(
-                                        true, 5, 6, 100, true, true, 0, false, false, false),
+                                rules(
+                                        "maxFailedPercent: 5, maxVolumeDropPercent: 100, maxIncreaseFactor: 0, pauseOnNewWarnings: false"),
                                 false));
     }
 
@@ -202,9 +199,20 @@ class PolicySnapshotTest {
                         List.of(),
                         false,
                         rules,
-                        rollbackFailedAgents,
-                        Joining.IMMEDIATE,
-                        false));
+                        gates("rollbackFailedAgents: " + rollbackFailedAgents).options()));
+    }
+
+    private static DataFlowRules rules(String fields) {
+        return gates("dataFlow: {" + fields + "}").dataFlow();
+    }
+
+    private static Gates gates(String spec) {
+        return TestRepository.empty()
+                .object("RolloutPolicy", "p", spec)
+                .snapshot()
+                .policy("p")
+                .orElseThrow()
+                .gates();
     }
 
     private static List<WaveCheck> checks() {

@@ -7,7 +7,6 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.policy.WindowCalendar.Span;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.FreezeTime;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.MaintenanceWindow;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -35,7 +34,7 @@ class WindowCalendarTest {
                 plain.failureThreshold(),
                 plain.onFailure(),
                 plain.windows(),
-                new Gates(true, Optional.empty(), List.of(freezes), false));
+                Policies.gates(true, Optional.empty(), List.of(freezes), false));
     }
 
     private static MaintenanceWindow weekend(int from, int to) {

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.simulation;
 
 import dev.myriarch.delivery.rollout.CheckReply;
 import dev.myriarch.delivery.rollout.Observations;
+import dev.myriarch.delivery.rollout.Policies;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
@@ -65,7 +66,7 @@ enum PlantedMistake implements Mind {
                     real.timing(),
                     real.failureThreshold(),
                     real.windows(),
-                    new Gates(
+                    Policies.gates(
                             real.gates().runningProof(),
                             Optional.empty(),
                             real.gates().freezes(),
@@ -94,7 +95,7 @@ enum PlantedMistake implements Mind {
                     real.timing(),
                     real.failureThreshold(),
                     real.windows(),
-                    new Gates(
+                    Policies.gates(
                             gates.runningProof(),
                             gates.siteLimit(),
                             List.of(),
@@ -111,7 +112,8 @@ enum PlantedMistake implements Mind {
                     real.timing(),
                     real.failureThreshold(),
                     real.windows(),
-                    new Gates(false, gates.siteLimit(), gates.freezes(), gates.differentPerson()));
+                    Policies.gates(
+                            false, gates.siteLimit(), gates.freezes(), gates.differentPerson()));
         }
     },
     BLAMES_THE_CHANGE_FOR_EVERYTHING {

@@ -19,6 +19,9 @@ import dev.myriarch.fleet.gitops.model.RolloutPolicy.Timing;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Wave;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.WaveCheck;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Windows;
+import dev.myriarch.fleet.gitops.setting.PolicySetting;
+import dev.myriarch.fleet.gitops.setting.PolicySettings;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.Selector;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -137,9 +140,9 @@ final class RandomPolicies {
                         hasCalendar ? freezes(chance) : List.of(),
                         needsSecondPerson || chance.percent(30),
                         DataFlowRules.DEFAULT,
-                        false,
-                        chance.oneOf(List.of(RolloutPolicy.Joining.values())),
-                        false));
+                        PolicySettings.DEFAULT.with(
+                                PolicySetting.JOINING,
+                                Value.of(chance.oneOf(List.of("immediate", "waves"))))));
     }
 
     private static Selector site() {

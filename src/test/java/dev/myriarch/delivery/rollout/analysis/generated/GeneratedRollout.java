@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis.generated;
 
+import dev.myriarch.delivery.rollout.Policies;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.analysis.Analyzer;
 import dev.myriarch.delivery.rollout.analysis.RoundInput;
@@ -11,6 +12,7 @@ import dev.myriarch.delivery.rollout.check.RoundResult;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import dev.myriarch.fleet.gitops.setting.PolicySetting;
 import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
@@ -96,7 +98,7 @@ final class GeneratedRollout {
 
     /** With {@code onUndeclaredEffect: pause}, and these declarations. */
     GeneratedRollout expecting(List<DeclaredEffect> effects) {
-        rules = new DataFlowRules(true, 1, 1, 50, true, true, 3, true, false, true);
+        rules = Policies.pausing(PolicySetting.ON_UNDECLARED_EFFECT);
         fleet.declare(Expectations.of(effects));
         return this;
     }
