@@ -53,7 +53,8 @@ record ImageTag(WrittenScalar scalar, String before, String version, String afte
         boolean isImage = format.orElse(guess(text)) == ValueFormat.IMAGE;
         if (isImage && colon <= text.lastIndexOf('/')) {
             throw new LaunchException(
-                    "%s is \"%s\", an image without a tag".formatted(field, shown(text)));
+                    "%s is \"%s\", an image without a tag"
+                            .formatted(field, Ellipsis.prefix(text, 80)));
         }
         String name = isImage ? text.substring(0, colon + 1) : "";
         String tag = text.substring(name.length());
@@ -63,7 +64,8 @@ record ImageTag(WrittenScalar scalar, String before, String version, String afte
         Matcher parts = TAG.matcher(tag);
         if (!parts.matches()) {
             throw new LaunchException(
-                    "%s is \"%s\", which does not contain a version".formatted(field, shown(text)));
+                    "%s is \"%s\", which does not contain a version"
+                            .formatted(field, Ellipsis.prefix(text, 80)));
         }
         return new ImageTag(
                 scalar, name + parts.group("before"), parts.group("version"), parts.group("after"));
@@ -75,10 +77,6 @@ record ImageTag(WrittenScalar scalar, String before, String version, String afte
 
     private static ValueFormat guess(String text) {
         return text.contains("/") || text.contains(":") ? ValueFormat.IMAGE : ValueFormat.TAG;
-    }
-
-    private static String shown(String text) {
-        return Ellipsis.prefix(text, 80);
     }
 
     /** Whether a version can be the tag of an image. */

@@ -76,21 +76,11 @@ public final class RefusalRecorder {
 
     /** Whether to read the peer's claim; true once for each write that asked for it. */
     public boolean takeClaimRequest(String hash) {
-        lock.lock();
-        try {
-            return toIdentify.remove(hash);
-        } finally {
-            lock.unlock();
-        }
+        return toIdentify.remove(hash);
     }
 
     public void claimed(String hash, Claim claim) {
-        lock.lock();
-        try {
-            claims.putIfAbsent(hash, claim);
-        } finally {
-            lock.unlock();
-        }
+        claims.putIfAbsent(hash, claim);
     }
 
     /**
@@ -102,12 +92,7 @@ public final class RefusalRecorder {
             return;
         }
         List<String> wanted = write.apply(batch);
-        lock.lock();
-        try {
-            wanted.forEach(hash -> toIdentify.put(hash, true));
-        } finally {
-            lock.unlock();
-        }
+        wanted.forEach(hash -> toIdentify.put(hash, true));
     }
 
     private Batch drain() {

@@ -123,7 +123,8 @@ public final class AuditFilter implements ApiFilter {
         }
         Map<String, Value> details = new LinkedHashMap<>();
         details.put("code", Value.of(refusal.code().text()));
-        details.put("error", Value.of(cut(String.valueOf(refusal.getMessage()))));
+        details.put(
+                "error", Value.of(Ellipsis.prefix(String.valueOf(refusal.getMessage()), LONGEST)));
         record(
                 change.orElse(AuditAction.REFUSE),
                 request,
@@ -157,10 +158,6 @@ public final class AuditFilter implements ApiFilter {
         while (segments.find()) {
             names.add(request.path(segments.group(1)));
         }
-        return cut(String.join(" ", names));
-    }
-
-    private static String cut(String text) {
-        return Ellipsis.prefix(text, LONGEST);
+        return Ellipsis.prefix(String.join(" ", names), LONGEST);
     }
 }
