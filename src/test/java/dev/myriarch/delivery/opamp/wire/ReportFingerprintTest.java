@@ -20,6 +20,7 @@ final class ReportFingerprintTest {
                     "java/dev/myriarch/fleet/agent/ReportedFields.java",
                     "java/dev/myriarch/fleet/agent/pg/ReportSql.java",
                     "java/dev/myriarch/fleet/blueprint/collector/SettingSecrets.java",
+                    "java/dev/myriarch/lib/base/Ellipsis.java",
                     "java/dev/myriarch/lib/redaction",
                     "resources/dev/myriarch/fleet/blueprint/collector/components");
 
