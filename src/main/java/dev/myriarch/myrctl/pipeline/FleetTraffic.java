@@ -24,7 +24,6 @@ public sealed interface FleetTraffic {
 
         /** Per second; empty for a component without reports. */
         OptionalDouble items(String kind, String id, OtlpSignal signal) {
-
             return signal(kind, id, signal).stream()
                     .mapToDouble(each -> kind.equals("receiver") ? each.accepted() : each.sent())
                     .findFirst();

@@ -24,6 +24,9 @@ import java.util.stream.IntStream;
  * one estimate.
  */
 public final class SavingEstimator {
+    /** Starts a note that says why the fleet's volume is unknown. */
+    public static final String NO_VOLUME = "no volume a day: ";
+
     private static final int MIN_RECORDS = 100;
     private static final int MAX_RANDOM_ERROR_PERCENT = 5;
 
@@ -325,7 +328,7 @@ public final class SavingEstimator {
     }
 
     private Optional<Rates> unknown(String reason) {
-        notes.add("no volume a day: " + reason);
+        notes.add(NO_VOLUME + reason);
         return Optional.empty();
     }
 

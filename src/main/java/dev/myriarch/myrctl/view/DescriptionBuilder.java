@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
  * empty. Confined to one thread.
  */
 public final class DescriptionBuilder {
-
     private final List<List<String>> fields = new ArrayList<>();
     private final StringBuilder sections = new StringBuilder();
 

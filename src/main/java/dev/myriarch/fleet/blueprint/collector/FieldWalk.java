@@ -25,7 +25,6 @@ import java.util.Set;
  * at its commas. Confined to one check.
  */
 final class FieldWalk {
-
     /** Below a millisecond: nobody means 30 nanoseconds. */
     private static final BigInteger LEAST_NANOS = BigInteger.valueOf(1_000_000);
 

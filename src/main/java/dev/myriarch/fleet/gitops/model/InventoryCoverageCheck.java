@@ -1,6 +1,7 @@
 package dev.myriarch.fleet.gitops.model;
 
 import dev.myriarch.fleet.blueprint.Finding;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.platform.domain.IssueCode;
 import dev.myriarch.platform.domain.Selector;
 import java.util.ArrayList;
@@ -82,7 +83,7 @@ public final class InventoryCoverageCheck {
         String words = String.join(" and ", selector.words());
         return words.length() <= MAX_MESSAGE_CONDITIONS
                 ? words
-                : words.substring(0, words.offsetByCodePoints(0, MAX_MESSAGE_CONDITIONS / 2)) + "…";
+                : Ellipsis.afterCodePoints(words, MAX_MESSAGE_CONDITIONS / 2);
     }
 
     private static final class Warnings {

@@ -49,7 +49,8 @@ public record SampleRate(Optional<Double> perSecond, String scope, List<String> 
         Optional<Input.Tapped> tap =
                 PreviewSample.tap(test).filter(each -> each.recordsPerSecond().isPresent());
         if (tap.isPresent()) {
-            notes.replaceAll(each -> each.replace("no volume a day:", "no volume of the fleet:"));
+            notes.replaceAll(
+                    each -> each.replace(SavingEstimator.NO_VOLUME, "no volume of the fleet: "));
             notes.addFirst(
                     "volumes are uncompressed, and only those of %s during the tap"
                             .formatted(tap.get().host()));

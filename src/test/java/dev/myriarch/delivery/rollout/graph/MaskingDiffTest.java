@@ -75,6 +75,22 @@ final class MaskingDiffTest {
         assertThat(texts(MaskingDiff.of(rendered(before), rendered(after)))).isEqualTo(expected);
     }
 
+    /** {@link MaskingChange#asMissing} edits the text, so it must follow each rewording. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {use: mask@1} | '' | logs: mask does not find secrets
+                    {use: mask@1, with: {fields: [a]}} | {use: mask@1} | logs: mask does not mask the field a
+                    {use: mask@2} | {use: mask@1} | logs: mask uses mask@1 instead of mask@2
+                    """)
+    void missingMaskingDoesNotClaimThatTheFleetHadIt(String inGit, String offered, String text) {
+        assertThat(MaskingDiff.of(rendered(inGit), rendered(offered)).changes())
+                .extracting(each -> each.asMissing().text())
+                .containsExactly(text);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
