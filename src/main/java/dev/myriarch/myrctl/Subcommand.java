@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.distribution.DistributionCommand;
 import dev.myriarch.myrctl.distribution.MirrorCommand;
@@ -45,11 +46,10 @@ import dev.myriarch.myrctl.server.tap.TapCommand;
 import dev.myriarch.myrctl.verify.AuditVerifyCommand;
 import dev.myriarch.myrctl.verify.VerifyCommand;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
 
 /** The commands, each created only when it is wanted. */
-enum Subcommand {
+enum Subcommand implements LowerCaseEnum {
     INIT(Task.REPOSITORY, "Creates a small GitOps repository, with CI files"),
     IMPORT(Task.REPOSITORY, "Imports collector configurations, or an inventory of hosts"),
     ADD(Task.REPOSITORY, "Adds a source, processing step or destination to a blueprint"),
@@ -132,10 +132,6 @@ enum Subcommand {
             }
         }
         return text.toString();
-    }
-
-    String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 
     static Optional<Subcommand> of(String text) {

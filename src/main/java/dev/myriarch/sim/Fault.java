@@ -1,9 +1,9 @@
 package dev.myriarch.sim;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param duration how long, for what lasts
  */
 record Fault(Kind kind, Duration duration) {
-    enum Kind {
+    enum Kind implements LowerCaseEnum {
         /** The network is gone, without a word, and comes back. */
         CUT,
         /** All connections end at once, and everybody comes back at once. */
@@ -31,10 +31,6 @@ record Fault(Kind kind, Duration duration) {
         CLONE,
         /** A pod is replaced: the agent shuts down, and one with a new name and UID starts. */
         REPLACE;
-
-        String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
 
         static Optional<Kind> of(String text) {
             return Arrays.stream(values()).filter(kind -> kind.text().equals(text)).findFirst();

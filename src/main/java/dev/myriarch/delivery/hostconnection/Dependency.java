@@ -1,6 +1,6 @@
 package dev.myriarch.delivery.hostconnection;
 
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 
 /**
  * Whether a host still needs an old URL, CA bundle or token.
@@ -11,16 +11,12 @@ public record Dependency(State state, String detail) {
     static final Dependency CURRENT = new Dependency(State.CURRENT, "");
 
     /** The most urgent first. */
-    public enum State {
+    public enum State implements LowerCaseEnum {
         OLD,
         UNKNOWN,
         CURRENT,
         /** The server's settings have no value to compare with. */
-        UNMANAGED;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        UNMANAGED
     }
 
     static Dependency old(String detail) {

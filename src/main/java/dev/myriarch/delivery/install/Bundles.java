@@ -1,8 +1,8 @@
 package dev.myriarch.delivery.install;
 
 import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -20,16 +20,11 @@ public interface Bundles {
     void prepare();
 
     /** Where bundles come from. */
-    enum Origin {
+    enum Origin implements LowerCaseEnum {
         RELEASE,
         /** A directory of the server's package, or of a development server. */
         DIRECTORY,
-        NONE;
-
-        /** Text in the API: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        NONE
     }
 
     /**

@@ -2,11 +2,11 @@ package dev.myriarch.delivery.install;
 
 import dev.myriarch.fleet.gitops.model.ObjectMeta;
 import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public record CommandRequest(
     }
 
     /** How a command comes by the enrollment token, and by which way it goes. */
-    public enum Variant {
+    public enum Variant implements LowerCaseEnum {
         TOKEN_INLINE,
         TOKEN_FILE,
         /** The command asks for the token, which keeps it out of the shell history. */
@@ -53,11 +53,6 @@ public record CommandRequest(
 
         boolean hasTokenInCommand() {
             return this == TOKEN_INLINE || this == LAB;
-        }
-
-        /** Text in the API: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
         }
     }
 

@@ -2,7 +2,7 @@ package dev.myriarch.delivery.install;
 
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.SemanticVersion;
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Objects;
 
 /**
@@ -27,17 +27,12 @@ public record InstallPlan(
     }
 
     /** Where the version comes from. */
-    public enum Source {
+    public enum Source implements LowerCaseEnum {
         GIT,
         UI,
         /** A rollout is under way, and a new host begins where the others did. */
         ROLLOUT,
-        REQUEST;
-
-        /** Text in the API: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        REQUEST
     }
 
     /**

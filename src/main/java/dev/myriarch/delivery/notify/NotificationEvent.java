@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.notify;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -46,15 +47,10 @@ public enum NotificationEvent {
     private final Severity severity;
 
     /** From the least to the worst. */
-    public enum Severity {
+    public enum Severity implements LowerCaseEnum {
         INFO,
         WARNING,
         CRITICAL;
-
-        /** Text in settings and messages: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
 
         public static Severity of(String text) {
             return valueOf(text.toUpperCase(Locale.ROOT));

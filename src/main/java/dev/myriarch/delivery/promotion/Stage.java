@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.promotion;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.FleetScope;
 import java.time.Instant;
@@ -36,18 +37,14 @@ public record Stage(
         remedies = List.copyOf(remedies);
     }
 
-    public enum State {
+    public enum State implements LowerCaseEnum {
         PROMOTED,
         WAITING,
         SOAKING,
         /** It stays where it is until an operator or a commit changes something. */
         HELD,
         /** A later commit has undone or fixed a change in it, so it is never promoted alone. */
-        REPLACED;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        REPLACED
     }
 
     /** From the mildest to the most severe. */

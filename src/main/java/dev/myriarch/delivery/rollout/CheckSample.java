@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout;
 
 import dev.myriarch.fleet.gitops.model.CheckCondition;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Question;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Instant;
@@ -27,16 +28,11 @@ public record CheckSample(
     }
 
     /** What it means; only the first two are answers. */
-    public enum Outcome {
+    public enum Outcome implements LowerCaseEnum {
         PASS,
         FAIL,
         NO_DATA,
         ERROR;
-
-        /** Text in the database and the API: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
 
         public static Outcome of(String text) {
             return valueOf(text.toUpperCase(Locale.ROOT));

@@ -5,6 +5,7 @@ import dev.myriarch.delivery.rollout.check.CheckResult;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.NoData;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Question;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.WaveCheck;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,17 +49,12 @@ public record CheckState(
     }
 
     /** Whether it still stands in the way. */
-    public enum Standing {
+    public enum Standing implements LowerCaseEnum {
         CHECKING,
         PASSED,
         FAILED,
         /** An operator went on without it. */
         OVERRIDDEN;
-
-        /** Text in the database and the API: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
 
         public static Standing of(String text) {
             return valueOf(text.toUpperCase(Locale.ROOT));

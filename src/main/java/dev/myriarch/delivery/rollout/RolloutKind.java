@@ -1,11 +1,12 @@
 package dev.myriarch.delivery.rollout;
 
 import dev.myriarch.lib.base.names.HostPackage;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Locale;
 import java.util.Optional;
 
 /** What a rollout changes on its agents. A fleet has at most one live rollout of each kind. */
-public enum RolloutKind {
+public enum RolloutKind implements LowerCaseEnum {
     CONFIG,
     /** The collector's version. */
     VERSION,
@@ -13,11 +14,6 @@ public enum RolloutKind {
     UPDATER,
     CONNECTION,
     SECRETS;
-
-    /** In metrics and the audit log: lower case. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     public static RolloutKind of(String text) {
         return valueOf(text.toUpperCase(Locale.ROOT));

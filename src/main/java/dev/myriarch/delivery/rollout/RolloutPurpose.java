@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -10,7 +11,7 @@ import java.util.Optional;
  * Why a rollout exists. Reverts and restarts are rollouts of {@link RolloutKind#CONFIG}, so that a
  * fleet has only one of the three at a time.
  */
-public enum RolloutPurpose {
+public enum RolloutPurpose implements LowerCaseEnum {
     /** It brings what Git says, or a chosen version. */
     CHANGE,
     /** It brings the revision that the fleet is pinned to. */
@@ -21,10 +22,6 @@ public enum RolloutPurpose {
     private static final String PURPOSE = "purpose";
     private static final String EXPEDITED = "expedited";
     private static final String PREVIOUS = "previousRevision";
-
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     public static RolloutPurpose of(String text) {
         return valueOf(text.toUpperCase(Locale.ROOT));

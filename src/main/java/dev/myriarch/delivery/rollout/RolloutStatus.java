@@ -1,11 +1,12 @@
 package dev.myriarch.delivery.rollout;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
 /** Where a rollout stands. */
-public enum RolloutStatus {
+public enum RolloutStatus implements LowerCaseEnum {
     PENDING,
     RUNNING,
     WAITING_APPROVAL,
@@ -28,11 +29,6 @@ public enum RolloutStatus {
             case PENDING, RUNNING, WAITING_APPROVAL, PAUSED, FAILED, ROLLING_BACK -> true;
             case COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED -> false;
         };
-    }
-
-    /** Text in the database and the API: lower case. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 
     public static RolloutStatus of(String text) {

@@ -1,9 +1,9 @@
 package dev.myriarch.delivery.rollout;
 
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 
 /** Why a target has its status: {@link RolloutTarget.State#reason}. */
-public enum TargetReason {
+public enum TargetReason implements LowerCaseEnum {
     /** It was not connected for too long, or not any more while it had to stay healthy. */
     OFFLINE,
     /** It did not get there in time. */
@@ -43,10 +43,5 @@ public enum TargetReason {
     /** The rollout was taken back before the target began. */
     ROLLBACK,
     /** There is nothing that the agent could go back to. */
-    NOTHING_BEFORE;
-
-    /** Text in the database and the API: lower case. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
+    NOTHING_BEFORE
 }

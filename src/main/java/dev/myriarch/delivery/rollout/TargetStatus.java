@@ -1,12 +1,13 @@
 package dev.myriarch.delivery.rollout;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 
 /** Where one agent stands in a rollout. */
-public enum TargetStatus {
+public enum TargetStatus implements LowerCaseEnum {
     PENDING,
     WAITING_WINDOW,
     IN_PROGRESS,
@@ -33,11 +34,6 @@ public enum TargetStatus {
     /** It was started and is not final. */
     public boolean isRunning() {
         return this == IN_PROGRESS || this == VERIFYING;
-    }
-
-    /** Text in the database and the API: lower case. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 
     public static TargetStatus of(String text) {

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Objects;
@@ -21,7 +22,7 @@ public record Waiting(Code code, String text, Instant since, Optional<Instant> u
     }
 
     /** For programs and the documentation. */
-    public enum Code {
+    public enum Code implements LowerCaseEnum {
         /** A person has to let the wave begin. */
         APPROVAL,
         /** No maintenance window of the host is open. */
@@ -72,11 +73,6 @@ public record Waiting(Code code, String text, Instant since, Optional<Instant> u
         LEADER,
         /** An administrator has stopped all changes. */
         READ_ONLY;
-
-        /** Text in the database and the API: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
 
         public static Code of(String text) {
             return valueOf(text.toUpperCase(Locale.ROOT));

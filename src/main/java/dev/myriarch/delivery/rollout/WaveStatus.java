@@ -1,9 +1,10 @@
 package dev.myriarch.delivery.rollout;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Locale;
 
 /** Where a wave stands. */
-public enum WaveStatus {
+public enum WaveStatus implements LowerCaseEnum {
     PENDING,
     WAITING_APPROVAL,
     RUNNING,
@@ -12,11 +13,6 @@ public enum WaveStatus {
     FAILED,
     /** It has no targets. */
     SKIPPED;
-
-    /** Text in the database and the API: lower case. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     public static WaveStatus of(String text) {
         return valueOf(text.toUpperCase(Locale.ROOT));

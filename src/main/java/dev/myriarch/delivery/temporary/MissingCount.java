@@ -1,7 +1,7 @@
 package dev.myriarch.delivery.temporary;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -25,14 +25,10 @@ public record MissingCount(State state, long missing, long sampled, long gap) {
     /** How long after the finish a final report is expected. */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    public enum State {
+    public enum State implements LowerCaseEnum {
         PENDING,
         FINAL,
-        UNAVAILABLE;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        UNAVAILABLE
     }
 
     /**

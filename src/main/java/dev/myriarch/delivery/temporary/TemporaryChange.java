@@ -1,11 +1,11 @@
 package dev.myriarch.delivery.temporary;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.RemoteConfigStatus;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -47,30 +47,22 @@ public record TemporaryChange(
     public record Terms(
             Probe probe, int maxRecords, int oneIn, Instant createdAt, Instant endsAt) {}
 
-    public enum State {
+    public enum State implements LowerCaseEnum {
         STARTING,
         ACTIVE,
         /** No more records are accepted. */
         FINISHED,
         /** The records are deleted. */
-        ENDED;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        ENDED
     }
 
-    public enum Outcome {
+    public enum Outcome implements LowerCaseEnum {
         TIME,
         LIMIT,
         STOPPED,
         FAILED,
         SUPERSEDED,
-        NOT_ALLOWED;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        NOT_ALLOWED
     }
 
     public record Finish(Outcome outcome, String message, Instant at) {}

@@ -3,7 +3,7 @@ package dev.myriarch.delivery.version;
 import dev.myriarch.delivery.version.SelectionRules.Verdict;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.lib.base.SemanticVersion;
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -23,19 +23,14 @@ public record VersionTarget(
     }
 
     /** Who chose the version. */
-    public enum Source {
+    public enum Source implements LowerCaseEnum {
         GIT,
         /** Somebody chose it in the UI, inside the frame that Git sets. */
         UI,
         /** Git no longer allows what was chosen: nothing changes until somebody decides. */
         HOLD,
         /** Versions are not managed. */
-        NONE;
-
-        /** Text in the API: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        NONE
     }
 
     /**

@@ -2,7 +2,7 @@ package dev.myriarch.distribution.artifact;
 
 import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.lib.base.names.DistributionNames;
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Optional;
 
 /**
@@ -32,15 +32,10 @@ public record Distribution(
     }
 
     /** How the server checks who made an archive. */
-    public enum Verification {
+    public enum Verification implements LowerCaseEnum {
         SIGSTORE,
         PUBLIC_KEY,
-        OFF;
-
-        /** Text in the API: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        OFF
     }
 
     public boolean isBuiltIn() {

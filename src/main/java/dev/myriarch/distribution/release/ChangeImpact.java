@@ -1,11 +1,11 @@
 package dev.myriarch.distribution.release;
 
 import dev.myriarch.distribution.release.Release.Change;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.platform.domain.AgentId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Says which collectors use what a release changes. Immutable. */
@@ -31,18 +31,13 @@ public final class ChangeImpact {
     }
 
     /** What a change is about. */
-    public enum Scope {
+    public enum Scope implements LowerCaseEnum {
         /** Some components, so that it can be said who uses them. */
         COMPONENT,
         /** Everything, or the changelog does not say what. */
         GENERAL,
         /** Another program than the collector. */
-        TOOL;
-
-        /** Text in the API: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        TOOL
     }
 
     /**

@@ -1,18 +1,18 @@
 package dev.myriarch.fleet.agent;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.Severity;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
  * What can happen to an agent, as its page tells it. The texts are stored and others match on them,
  * so a type keeps its name.
  */
-public enum AgentEventType {
+public enum AgentEventType implements LowerCaseEnum {
     REGISTERED("The agent connected for the first time.", Severity.INFO),
     CONNECTED("The agent connected.", Severity.INFO),
     DISCONNECTED(
@@ -99,11 +99,6 @@ public enum AgentEventType {
     AgentEventType(String meaning, Severity... severities) {
         this.meaning = meaning;
         this.severities = List.of(severities);
-    }
-
-    /** Text in the database and the API: lower case. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 
     /** One sentence for the reference. */

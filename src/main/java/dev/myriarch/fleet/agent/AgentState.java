@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.agent;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -8,7 +9,7 @@ import java.util.Locale;
  * How an agent is, in one word: of all that is true of it, what matters most. The worst comes
  * first. The database computes it, in the column {@code state} of {@code agent_listing}.
  */
-public enum AgentState {
+public enum AgentState implements LowerCaseEnum {
     /** The collector refused its configuration, or did not start with it. */
     CONFIG_FAILED,
     /** Several fleets match with the same priority, so it keeps the configuration that it has. */
@@ -29,11 +30,6 @@ public enum AgentState {
     /** It was offered a configuration and has not applied it yet. */
     APPLYING,
     OK;
-
-    /** Text in the database and the API: lower case. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     /** Whether a person has to act. Waiting and offline states pass by themselves. */
     public boolean isTrouble() {

@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.agent;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.List;
 import java.util.Locale;
@@ -56,7 +57,7 @@ public record ConfigProof(
     public record Difference(String path, String offered, String reported) {}
 
     /** From the best to the worst. */
-    public enum Result {
+    public enum Result implements LowerCaseEnum {
         /** Every value of the offer is in the report. */
         VERIFIED,
         /** Nothing differs, but the report lacks values. */
@@ -65,11 +66,6 @@ public record ConfigProof(
         DIFFERS,
         /** A value may be respelt, or one of the two is no YAML or too large to compare. */
         UNKNOWN;
-
-        /** Text in the database and the API: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
 
         public static Result of(String text) {
             return valueOf(text.toUpperCase(Locale.ROOT));

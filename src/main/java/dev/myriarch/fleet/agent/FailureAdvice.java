@@ -1,7 +1,7 @@
 package dev.myriarch.fleet.agent;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -11,15 +11,10 @@ import java.util.regex.Pattern;
  */
 public record FailureAdvice(Origin origin, String text) {
     /** Where the fault is. */
-    public enum Origin {
+    public enum Origin implements LowerCaseEnum {
         HOST,
         GIT,
-        UNKNOWN;
-
-        /** Text in the API. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        UNKNOWN
     }
 
     private record Rule(Pattern cause, Origin origin, String text) {

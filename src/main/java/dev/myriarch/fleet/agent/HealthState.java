@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.agent;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -8,7 +9,7 @@ import java.util.Locale;
  * Whether a collector works, regardless of its {@link SyncState}. The worst comes first. The
  * database computes it, in {@code agent_health_state}.
  */
-public enum HealthState {
+public enum HealthState implements LowerCaseEnum {
     UNHEALTHY,
     /** It reports itself healthy, and its own metrics show that it loses data. */
     DROPPING_DATA,
@@ -18,11 +19,6 @@ public enum HealthState {
     /** It has not reported its health. */
     UNKNOWN,
     HEALTHY;
-
-    /** Text in the database and the API: lower case. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     public static HealthState of(String text) {
         return valueOf(text.toUpperCase(Locale.ROOT));

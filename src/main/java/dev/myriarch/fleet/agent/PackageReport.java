@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.agent;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.Collections;
 import java.util.Locale;
@@ -40,17 +41,12 @@ public record PackageReport(
             OptionalInt percent) {}
 
     /** What the agent does with a package. */
-    public enum Status {
+    public enum Status implements LowerCaseEnum {
         INSTALLED,
         INSTALL_PENDING,
         INSTALLING,
         INSTALL_FAILED,
         DOWNLOADING;
-
-        /** Text in the database and the API: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
 
         public static Status of(String text) {
             return valueOf(text.toUpperCase(Locale.ROOT));

@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.agent;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -9,7 +10,7 @@ import java.util.Locale;
  * comes first. The database computes it, in {@code agent_sync_state}. Names that {@link AgentState}
  * has too mean the same.
  */
-public enum SyncState {
+public enum SyncState implements LowerCaseEnum {
     CONFIG_FAILED,
     SEVERAL_FLEETS,
     CONFIG_ERROR,
@@ -22,11 +23,6 @@ public enum SyncState {
     /** The server has no configuration for it, as for an updater or an SDK. */
     UNMANAGED,
     IN_SYNC;
-
-    /** Text in the database and the API: lower case. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     public static SyncState of(String text) {
         return valueOf(text.toUpperCase(Locale.ROOT));

@@ -1,8 +1,8 @@
 package dev.myriarch.fleet.agent;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -30,7 +30,7 @@ public record UpdateAttempt(
     }
 
     /** How far it is: a step that runs, or how it ended. */
-    public enum Phase {
+    public enum Phase implements LowerCaseEnum {
         DOWNLOADING,
         VERIFYING,
         INSTALLING,
@@ -40,11 +40,6 @@ public record UpdateAttempt(
         SUCCEEDED,
         FAILED,
         ROLLED_BACK;
-
-        /** Text in reports and the API: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
 
         /** Whether nothing follows. */
         public boolean isEnd() {
@@ -76,15 +71,10 @@ public record UpdateAttempt(
     }
 
     /** What became of a step. */
-    public enum State {
+    public enum State implements LowerCaseEnum {
         RUNNING,
         DONE,
         FAILED,
-        SKIPPED;
-
-        /** Text in reports and the API: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        SKIPPED
     }
 }

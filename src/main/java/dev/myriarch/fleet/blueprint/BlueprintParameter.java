@@ -1,9 +1,9 @@
 package dev.myriarch.fleet.blueprint;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -30,18 +30,14 @@ public record BlueprintParameter(
     }
 
     /** Type of the values; the name in lower case is the spelling in the repository. */
-    public enum Type {
+    public enum Type implements LowerCaseEnum {
         STRING,
         INT,
         NUMBER,
         BOOL,
         DURATION,
         LIST,
-        MAP;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        MAP
     }
 
     /**

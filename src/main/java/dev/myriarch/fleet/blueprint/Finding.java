@@ -1,7 +1,7 @@
 package dev.myriarch.fleet.blueprint;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.platform.domain.IssueCode;
-import java.util.Locale;
 import java.util.Objects;
 
 /**
@@ -44,15 +44,10 @@ public record Finding(
     }
 
     /** An error leaves no rendering; a warning does not hinder, and a remark fails no check. */
-    public enum Severity {
+    public enum Severity implements LowerCaseEnum {
         ERROR,
         WARNING,
-        INFO;
-
-        /** Spelling in answers and reports. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        INFO
     }
 
     public static Finding error(IssueCode code, Origin origin, String message) {

@@ -1,7 +1,7 @@
 package dev.myriarch.fleet.blueprint;
 
 import dev.myriarch.lib.base.Value;
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Objects;
 
 /** A value that somebody gives a parameter, and where it is written. */
@@ -12,15 +12,11 @@ public record ParameterValue(Value value, Origin origin) {
     }
 
     /** The source of the winning value. Its text is the name in lower case. */
-    public enum Source {
+    public enum Source implements LowerCaseEnum {
         DEFAULT,
         FLEET,
         ATTRIBUTE,
         INVENTORY,
-        OVERRIDE;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        OVERRIDE
     }
 }

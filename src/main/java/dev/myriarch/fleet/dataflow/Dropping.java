@@ -1,7 +1,7 @@
 package dev.myriarch.fleet.dataflow;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.time.Instant;
-import java.util.Locale;
 
 /**
  * The state "dropping data" of an agent, as {@link DroppingRule} decides it.
@@ -12,14 +12,10 @@ import java.util.Locale;
 public record Dropping(Instant since, ComponentSignal source, Reason reason, boolean isSilent) {
 
     /** Causes come before their effects: a stalled queue leads to refused data. */
-    public enum Reason {
+    public enum Reason implements LowerCaseEnum {
         EXPORT_FAILED,
         QUEUE_STALLED,
-        REFUSED;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        REFUSED
     }
 
     /** Such as {@code otlp_http/gateway: exports of logs are failing}. */

@@ -1,6 +1,6 @@
 package dev.myriarch.fleet.refusal;
 
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Optional;
 
 /** Decides whether an administrator may admit a refused host, and says why. Pure. */
@@ -11,16 +11,12 @@ public final class AdmissionRules {
     private AdmissionRules() {}
 
     /** How a refused host can be admitted. */
-    public enum Eligibility {
+    public enum Eligibility implements LowerCaseEnum {
         /** The backup corroborates it, so it is admitted in bulk. */
         READY,
         /** Only by its ID. */
         REVIEW,
-        NEVER;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        NEVER
     }
 
     /** The outcome, and its reason for people. */

@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.refusal;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.platform.domain.AgentId;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,7 +23,7 @@ public record LoggedRevocation(String fingerprint, Cause cause, Optional<AgentId
                             + "([0-9a-f]{16}): (revoked|decommissioned|ended), collector ([0-9a-f-]{36}|none)");
 
     /** What was revoked. */
-    public enum Cause {
+    public enum Cause implements LowerCaseEnum {
         REVOKED,
         DECOMMISSIONED,
         /** A token, or a credential that ended with its token or because it was idle. */
@@ -30,10 +31,6 @@ public record LoggedRevocation(String fingerprint, Cause cause, Optional<AgentId
 
         public static Cause of(String text) {
             return valueOf(text.toUpperCase(Locale.ROOT));
-        }
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
         }
 
         /** Whether the host's other credentials end too. */

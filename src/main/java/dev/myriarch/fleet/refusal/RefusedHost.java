@@ -1,8 +1,8 @@
 package dev.myriarch.fleet.refusal;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -26,17 +26,13 @@ public record RefusedHost(
         Optional<StoredHost> stored,
         Optional<LoggedRevocation.Cause> loggedRevocation) {
     /** Why the credential is refused. */
-    public enum Cause {
+    public enum Cause implements LowerCaseEnum {
         /** It is in a restored backup and awaits admission: {@code held_at} is set. */
         RESTORED,
         UNKNOWN,
         REVOKED,
         DECOMMISSIONED,
-        EXPIRED;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        EXPIRED
     }
 
     /**

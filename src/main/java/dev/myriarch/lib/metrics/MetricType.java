@@ -1,15 +1,10 @@
 package dev.myriarch.lib.metrics;
 
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 
 /** The kinds of metrics of the text format that are used here. */
-public enum MetricType {
+public enum MetricType implements LowerCaseEnum {
     COUNTER,
     GAUGE,
-    HISTOGRAM;
-
-    /** As the exposition writes it. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
+    HISTOGRAM
 }

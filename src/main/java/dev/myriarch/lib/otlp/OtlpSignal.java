@@ -1,13 +1,13 @@
 package dev.myriarch.lib.otlp;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The signals, with the names of their three nested lists in OTLP JSON. */
-public enum OtlpSignal {
+public enum OtlpSignal implements LowerCaseEnum {
     LOGS("resourceLogs", "scopeLogs", "logRecords"),
     METRICS("resourceMetrics", "scopeMetrics", "metrics"),
     TRACES("resourceSpans", "scopeSpans", "spans");
@@ -20,11 +20,6 @@ public enum OtlpSignal {
         this.resources = resources;
         this.scopes = scopes;
         this.items = items;
-    }
-
-    /** As in a pipeline's name and an OTLP URL. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 
     /** The signal of a pipeline such as {@code logs/app}. */

@@ -1,8 +1,8 @@
 package dev.myriarch.lib.otlp;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -21,18 +21,14 @@ public record SampleSummary(int records, long bytes, List<Breakdown> breakdowns)
     }
 
     /** What records are grouped by. */
-    public enum Dimension {
+    public enum Dimension implements LowerCaseEnum {
         SEVERITY,
         FILE,
         SERVICE,
         METRIC,
         SPAN,
         /** Such as {@code body}, {@code attributes.url.full} and {@code resource.host.name}. */
-        FIELD;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        FIELD
     }
 
     /**

@@ -1,11 +1,11 @@
 package dev.myriarch.lib.telemetry;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.lib.metrics.Counter;
 import dev.myriarch.lib.metrics.MetricRegistry;
 import dev.myriarch.lib.metrics.MetricType;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
@@ -39,15 +39,11 @@ public final class ExportCounts {
     }
 
     /** What can become of a record. */
-    enum Result {
+    enum Result implements LowerCaseEnum {
         SENT,
         REFUSED,
         FAILED,
-        DROPPED;
-
-        String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        DROPPED
     }
 
     void add(Signal signal, Result result, long count) {

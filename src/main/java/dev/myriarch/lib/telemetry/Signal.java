@@ -1,19 +1,14 @@
 package dev.myriarch.lib.telemetry;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
 
 /** What can be sent. */
-public enum Signal {
+public enum Signal implements LowerCaseEnum {
     METRICS,
     TRACES,
     LOGS;
-
-    /** As in settings, metrics and the path of the receiver. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     public static Optional<Signal> of(String text) {
         return Arrays.stream(values()).filter(signal -> signal.text().equals(text)).findFirst();

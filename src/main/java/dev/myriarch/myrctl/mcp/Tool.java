@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.mcp;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.Parameter;
@@ -9,7 +10,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -20,7 +20,7 @@ import java.util.Optional;
  * <p>The actions only hold changes back. What lets changes go on is for people: approving a wave,
  * and also resuming or retrying, which can overrule a check when a reason comes with it.
  */
-enum Tool {
+enum Tool implements LowerCaseEnum {
     AGENTS(
             Operation.LIST_AGENTS,
             "Lists agents, which are collectors and their updaters: host, id, state, cause of"
@@ -164,10 +164,6 @@ enum Tool {
 
     static Optional<Tool> of(String text) {
         return Arrays.stream(values()).filter(each -> each.text().equals(text)).findFirst();
-    }
-
-    String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 
     Operation operation() {

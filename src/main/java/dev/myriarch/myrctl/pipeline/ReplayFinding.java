@@ -1,6 +1,6 @@
 package dev.myriarch.myrctl.pipeline;
 
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Optional;
 
 /**
@@ -48,7 +48,7 @@ public record ReplayFinding(
     }
 
     /** The most urgent first. */
-    public enum Kind {
+    public enum Kind implements LowerCaseEnum {
         UNMASKED,
         SURVIVING,
         WITHHELD,
@@ -59,10 +59,6 @@ public record ReplayFinding(
         COLLISION,
         IDENTITY,
         TIMESTAMP,
-        DROPPED;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        DROPPED
     }
 }

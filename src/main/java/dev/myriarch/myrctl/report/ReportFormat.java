@@ -1,12 +1,12 @@
 package dev.myriarch.myrctl.report;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** The formats of a report. Each loads its code only when it is used. */
-public enum ReportFormat {
+public enum ReportFormat implements LowerCaseEnum {
     /** For people. */
     TEXT,
     /** Stable, with {@code formatVersion}. */
@@ -21,10 +21,6 @@ public enum ReportFormat {
     SARIF,
     /** For a comment on a pull request. */
     MARKDOWN;
-
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     public static Optional<ReportFormat> of(String text) {
         return Arrays.stream(values()).filter(each -> each.text().equals(text)).findFirst();

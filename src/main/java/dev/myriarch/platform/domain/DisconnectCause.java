@@ -1,11 +1,12 @@
 package dev.myriarch.platform.domain;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Locale;
 
 /**
  * Why an agent is offline; only {@code AGENT} and {@code NETWORK} say something about the agent.
  */
-public enum DisconnectCause {
+public enum DisconnectCause implements LowerCaseEnum {
     /** The agent said good-bye, or closed its connection. */
     AGENT,
     /** The connection broke, or nothing was heard for too long. */
@@ -14,11 +15,6 @@ public enum DisconnectCause {
     REPLICA_STOPPED,
     /** The replica that held the connection is gone. */
     REPLICA_LOST;
-
-    /** Text in the database and the API: lower case. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     public static DisconnectCause of(String text) {
         return valueOf(text.toUpperCase(Locale.ROOT));

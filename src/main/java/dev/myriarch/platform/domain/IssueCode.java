@@ -1,8 +1,8 @@
 package dev.myriarch.platform.domain;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -10,7 +10,7 @@ import java.util.Optional;
  * reference page and {@code myrctl explain} come from here. Codes are stable: scripts and
  * dashboards match them.
  */
-public enum IssueCode {
+public enum IssueCode implements LowerCaseEnum {
     YAML_SYNTAX(
             Weight.ERROR,
             "The file is not valid YAML in UTF-8 or UTF-16, has a duplicate key, or is nested too deeply.",
@@ -862,11 +862,6 @@ public enum IssueCode {
         public String text() {
             return text;
         }
-    }
-
-    /** Spelling in answers, reports and the database. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 
     public Weight weight() {

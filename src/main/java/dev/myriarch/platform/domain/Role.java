@@ -1,11 +1,11 @@
 package dev.myriarch.platform.domain;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Roles and what they permit. */
-public enum Role {
+public enum Role implements LowerCaseEnum {
     VIEWER(Permissions.READ),
     OPERATOR(Permissions.OPERATE),
     ADMIN(Permissions.ALL);
@@ -24,10 +24,6 @@ public enum Role {
     /** The administrator may do everything, also what is not listed. */
     public boolean permits(String permission) {
         return this == ADMIN || permissions.contains(permission);
-    }
-
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 
     public static Optional<Role> of(String text) {

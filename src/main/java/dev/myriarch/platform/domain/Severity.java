@@ -1,18 +1,13 @@
 package dev.myriarch.platform.domain;
 
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 
 /** How much something that happened matters to an operator. */
-public enum Severity {
+public enum Severity implements LowerCaseEnum {
     /** As it should be. */
     INFO,
     /** Worth a look. */
     WARNING,
     /** Somebody has to do something. */
-    ERROR;
-
-    /** Text in the database and the API: lower case. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
+    ERROR
 }

@@ -1,9 +1,9 @@
 package dev.myriarch.platform.retention;
 
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 
 /** The kinds of data that are deleted after a retention period, in the order of deletion. */
-public enum RetainedData {
+public enum RetainedData implements LowerCaseEnum {
     AGENT_EVENTS,
     AUDIT_EVENTS,
     FINISHED_ROLLOUTS,
@@ -22,10 +22,5 @@ public enum RetainedData {
     EFFECTIVE_CONFIGS,
     COMPONENT_SETS,
     /** Values of the key-value store whose time is over, such as markers of single use. */
-    EXPIRED_KEYS;
-
-    /** Label of metrics: lower case. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
+    EXPIRED_KEYS
 }

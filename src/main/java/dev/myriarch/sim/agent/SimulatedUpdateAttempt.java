@@ -1,10 +1,10 @@
 package dev.myriarch.sim.agent;
 
 import dev.myriarch.lib.base.Brand;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.lib.proto.ComponentHealth;
 import java.time.Instant;
 import java.util.EnumMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -14,17 +14,13 @@ import java.util.concurrent.TimeUnit;
  */
 final class SimulatedUpdateAttempt {
     /** What happens on the host, in this order; the last one only after a failure. */
-    enum Step {
+    enum Step implements LowerCaseEnum {
         DOWNLOADING,
         VERIFYING,
         INSTALLING,
         RESTARTING,
         HEALTH_CHECK,
-        ROLLING_BACK;
-
-        String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        ROLLING_BACK
     }
 
     private record Progress(String status, Instant began, Instant changed, String error) {}

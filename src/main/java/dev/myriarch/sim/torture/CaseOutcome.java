@@ -1,6 +1,6 @@
 package dev.myriarch.sim.torture;
 
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 
 /**
  * The outcome of one torture case.
@@ -8,15 +8,11 @@ import java.util.Locale;
  * @param did what the server did, in a few words
  */
 record CaseOutcome(Result result, String did) {
-    enum Result {
+    enum Result implements LowerCaseEnum {
         PASS,
         FAIL,
         /** The server does not do what the case is about. */
-        SKIPPED;
-
-        String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        SKIPPED
     }
 
     static CaseOutcome of(boolean passed, String did) {

@@ -1,9 +1,9 @@
 package dev.myriarch.updater.install;
 
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 
 /** What an attempt does on the host, in this order; the last one only after a failure. */
-public enum InstallStep {
+public enum InstallStep implements LowerCaseEnum {
     /** Judging the offer, and loading the archive. */
     DOWNLOADING,
     /** Hash, signature, unpacking, and a first run of the new program. */
@@ -15,10 +15,5 @@ public enum InstallStep {
     /** Waiting until the service and its collector are healthy. */
     HEALTH_CHECK,
     /** Putting the version before in place again. */
-    ROLLING_BACK;
-
-    /** The name that servers know: {@code health_check}. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
+    ROLLING_BACK
 }

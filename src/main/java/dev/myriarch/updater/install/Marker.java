@@ -1,6 +1,7 @@
 package dev.myriarch.updater.install;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.lib.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,15 +31,11 @@ public record Marker(
     private static final int FORMAT = 1;
 
     /** Where a version came from. */
-    public enum Source {
+    public enum Source implements LowerCaseEnum {
         /** Downloaded and verified. */
         PACKAGE,
         /** Part of the image of a container. */
-        IMAGE;
-
-        String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        IMAGE
     }
 
     public Marker {

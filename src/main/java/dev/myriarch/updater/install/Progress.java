@@ -1,10 +1,10 @@
 package dev.myriarch.updater.install;
 
 import dev.myriarch.lib.base.Ellipsis;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -170,16 +170,11 @@ public record Progress(
                 || hostWorks;
     }
 
-    public enum State {
+    public enum State implements LowerCaseEnum {
         RUNNING,
         DONE,
         FAILED,
-        SKIPPED;
-
-        /** The name that servers know. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        SKIPPED
     }
 
     /**

@@ -5,11 +5,11 @@ import dev.myriarch.distribution.artifact.HostPackageOffer;
 import dev.myriarch.distribution.artifact.UpdaterOffer;
 import dev.myriarch.fleet.agent.PackageReport;
 import dev.myriarch.fleet.agent.ReportedField;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.platform.domain.AgentKind;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -20,7 +20,7 @@ public final class PackageRule {
     private PackageRule() {}
 
     /** Why an offer is sent. */
-    public enum Reason {
+    public enum Reason implements LowerCaseEnum {
         /** The updater does not know it. */
         NEW,
 
@@ -28,12 +28,7 @@ public final class PackageRule {
         RETRY,
 
         /** It takes so long that its download token gets old. */
-        TOKEN;
-
-        /** In events and metrics. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        TOKEN
     }
 
     /**

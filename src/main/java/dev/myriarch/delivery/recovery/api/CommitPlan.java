@@ -10,6 +10,7 @@ import dev.myriarch.fleet.gitops.model.CommitChange;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.GitRevert;
 import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.audit.AuditAction;
 import dev.myriarch.platform.gen.CommitActionPlanDto;
@@ -31,7 +32,7 @@ record CommitPlan(
         Verb verb, RequestedCommit request, List<FleetAction> actions, Optional<GitRevert> git) {
     private static final int MAX_REASONS = 5;
 
-    enum Verb {
+    enum Verb implements LowerCaseEnum {
         UNDO("undoing", AuditAction.REVERT_FLEET),
         ACCEPT("accepted", AuditAction.ACCEPT_FAILURE),
         PROMOTE("promoting", AuditAction.SKIP_SOAK);
@@ -46,10 +47,6 @@ record CommitPlan(
 
         AuditAction audited() {
             return audited;
-        }
-
-        String text() {
-            return name().toLowerCase(Locale.ROOT);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.backlog;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,14 +23,10 @@ public record QueueContent(
     private static final int MAX_NAMED = 3;
 
     /** The values of {@code sending_queue.sizer}. */
-    public enum Unit {
+    public enum Unit implements LowerCaseEnum {
         REQUESTS,
         ITEMS,
         BYTES;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
 
         public static Unit of(String text) {
             return valueOf(text.toUpperCase(Locale.ROOT));

@@ -1,12 +1,12 @@
 package dev.myriarch.delivery.rollout.check;
 
 import dev.myriarch.fleet.dataflow.ErrorCause;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -42,18 +42,13 @@ public record CheckFinding(
                     .thenComparing(each -> each.subject().code())
                     .thenComparing(each -> each.subject().id());
 
-    public enum Severity {
+    public enum Severity implements LowerCaseEnum {
         /** The agents count as failed. */
         FAIL,
         /** The rollout waits until an operator accepts the finding, or its cause goes away. */
         PAUSE,
         /** It was found after the rollout had completed. */
-        REGRESSION;
-
-        /** Text in the database and the API: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        REGRESSION
     }
 
     /**

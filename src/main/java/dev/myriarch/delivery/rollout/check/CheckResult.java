@@ -1,9 +1,9 @@
 package dev.myriarch.delivery.rollout.check;
 
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 
 /** What a {@link Check} says, from the result that matters most to the one that matters least. */
-public enum CheckResult {
+public enum CheckResult implements LowerCaseEnum {
     FAILED,
     PENDING,
     /** Nothing failed, and the evidence for a pass is missing. */
@@ -13,10 +13,5 @@ public enum CheckResult {
     /** Whether the check lets a wave end. */
     public boolean endsWave() {
         return this == INCONCLUSIVE || this == PASSED;
-    }
-
-    /** Text in the API: lower case. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 }

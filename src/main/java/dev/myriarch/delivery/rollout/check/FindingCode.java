@@ -1,9 +1,9 @@
 package dev.myriarch.delivery.rollout.check;
 
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 
 /** The kinds of {@link CheckFinding}. Causes come before their effects. */
-public enum FindingCode {
+public enum FindingCode implements LowerCaseEnum {
     CRASH_LOOP,
     EXPORTS_FAIL,
     ITEMS_REJECTED,
@@ -38,11 +38,6 @@ public enum FindingCode {
                 || this == OUTPUT_ROSE
                 || this == PIPELINE_CHANGED
                 || this == CONTENTS_CHANGED;
-    }
-
-    /** Text in the database and the API: lower case. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 
     /** Whether items or reports do not arrive; those codes come first. */

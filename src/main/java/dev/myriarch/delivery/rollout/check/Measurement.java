@@ -1,9 +1,9 @@
 package dev.myriarch.delivery.rollout.check;
 
 import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -61,18 +61,13 @@ public record Measurement(
         return new Measurement(unit, before, after, factor, changedAt, points, effect);
     }
 
-    public enum Unit {
+    public enum Unit implements LowerCaseEnum {
         ITEMS_PER_SECOND,
         PERCENT,
         QUEUE_SIZE,
         BYTES,
         CORES,
-        BYTES_PER_SECOND;
-
-        /** Text in the database and the API: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        BYTES_PER_SECOND
     }
 
     /**

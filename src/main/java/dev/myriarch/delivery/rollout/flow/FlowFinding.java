@@ -1,9 +1,10 @@
 package dev.myriarch.delivery.rollout.flow;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Locale;
 
 /** An agent's result in the summary of its wave, worst first. */
-public enum FlowFinding {
+public enum FlowFinding implements LowerCaseEnum {
     EXPORTS_FAIL(Outcome.FAILED),
     QUEUE_STALLED(Outcome.FAILED),
     DATA_REFUSED(Outcome.FAILED),
@@ -19,16 +20,11 @@ public enum FlowFinding {
     public static final String FLOWING_TEXT = "data is flowing";
 
     /** What a finding means for the target. */
-    public enum Outcome {
+    public enum Outcome implements LowerCaseEnum {
         FAILED,
         LOWER_VOLUME,
         UNPROVEN,
-        PASSED;
-
-        /** Text in the API: lower case. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        PASSED
     }
 
     private final Outcome outcome;
@@ -39,11 +35,6 @@ public enum FlowFinding {
 
     public Outcome outcome() {
         return outcome;
-    }
-
-    /** Text in the database and the API: lower case. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 
     static FlowFinding of(String text) {

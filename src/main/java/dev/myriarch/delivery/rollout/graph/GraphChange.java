@@ -3,7 +3,7 @@ package dev.myriarch.delivery.rollout.graph;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Optional;
 
 /**
@@ -28,7 +28,7 @@ public record GraphChange(
                 });
     }
 
-    public enum Kind {
+    public enum Kind implements LowerCaseEnum {
         /** Of an exporter: the items of one source reach its destination more often than before. */
         SECOND_PATH,
         /** Of a receiver. */
@@ -38,10 +38,6 @@ public record GraphChange(
         /** Of an exporter that writes to the host's disk or to the collector's log. */
         LOCAL_SINK,
         /** Of a receiver that reads its files from the beginning. */
-        SENT_AGAIN;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        SENT_AGAIN
     }
 }

@@ -2,8 +2,8 @@ package dev.myriarch.delivery.rollout.graph;
 
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.FlowSignal;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Comparator;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -21,15 +21,11 @@ public record MaskingChange(Kind kind, FlowSignal signal, ComponentRef processor
                     .thenComparing(MaskingChange::processor)
                     .thenComparing(MaskingChange::signal);
 
-    public enum Kind {
+    public enum Kind implements LowerCaseEnum {
         LOST,
         /** The configurations do not show whether it masks more or less. */
         ALTERED,
-        GAINED;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        GAINED
     }
 
     /** Empty for a gain. */

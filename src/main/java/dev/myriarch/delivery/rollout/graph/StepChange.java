@@ -1,7 +1,7 @@
 package dev.myriarch.delivery.rollout.graph;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -22,14 +22,10 @@ public record StepChange(
         arguments = List.copyOf(arguments);
     }
 
-    public enum Kind {
+    public enum Kind implements LowerCaseEnum {
         ADDED,
         REMOVED,
-        CHANGED;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        CHANGED
     }
 
     /** Each value is redacted YAML on one line, and empty if that side has no such argument. */

@@ -8,6 +8,7 @@ import dev.myriarch.lib.base.Bulkhead;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.LineDiff;
 import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.lib.http.rest.ApiRequest;
 import dev.myriarch.lib.http.rest.ApiResponse;
 import dev.myriarch.lib.redaction.SecretRedactor;
@@ -43,17 +44,13 @@ final class AgentConfigs {
     private final SecretRedactor redactor;
 
     /** Which of the configurations of an agent. */
-    enum Source {
+    enum Source implements LowerCaseEnum {
         /** What Git declares for the agent. */
         ASSIGNED,
         /** What the agent is offered. */
         DESIRED,
         /** What the agent reports. */
         EFFECTIVE;
-
-        String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
 
         static Source of(String text) {
             return valueOf(text.toUpperCase(Locale.ROOT));

@@ -1,14 +1,10 @@
 package dev.myriarch.fleet.agent.host;
 
-import java.util.Locale;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 
 /** Why all credentials of a host were revoked. */
-public enum RevocationCause {
+public enum RevocationCause implements LowerCaseEnum {
     REVOKED,
     DECOMMISSIONED,
-    IDLE;
-
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
+    IDLE
 }

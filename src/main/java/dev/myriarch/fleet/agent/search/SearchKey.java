@@ -1,12 +1,13 @@
 package dev.myriarch.fleet.agent.search;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /** The built-in keys of a search. Any other key is that of an attribute or a label. */
-enum SearchKey {
+enum SearchKey implements LowerCaseEnum {
     HOST("hostname"),
     ID,
     FLEET,
@@ -38,10 +39,6 @@ enum SearchKey {
 
     SearchKey(String... aliases) {
         this.aliases = List.of(aliases);
-    }
-
-    String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 
     static Optional<SearchKey> of(String typed) {

@@ -5,10 +5,10 @@ import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.collector.CollectorStorage.Position;
 import dev.myriarch.fleet.blueprint.collector.CollectorStorage.Queue;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.platform.domain.IssueCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,16 +30,12 @@ public record RestartCost(Kind kind, String component, String message) {
                     "windows_event_log", "channel");
 
     /** The most harmful first. */
-    public enum Kind {
+    public enum Kind implements LowerCaseEnum {
         QUEUE_ABANDONED,
         POSITION_ABANDONED,
         SENT_AGAIN,
         NO_STORED_POSITION,
-        UDP_SOURCE;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        UDP_SOURCE
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.myriarch.fleet.blueprint.entry;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -24,7 +25,7 @@ public record CatalogueEntry(
         parameters = List.copyOf(parameters);
     }
 
-    public enum Category {
+    public enum Category implements LowerCaseEnum {
         SOURCE("Sources"),
         PROCESSING("Processing"),
         DESTINATION("Destinations");
@@ -37,10 +38,6 @@ public record CatalogueEntry(
 
         public String heading() {
             return heading;
-        }
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
         }
     }
 

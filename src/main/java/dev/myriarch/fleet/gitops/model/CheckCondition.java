@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.gitops.model;
 
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Locale;
@@ -20,18 +21,13 @@ public record CheckCondition(Subject subject, Comparison comparison, BigDecimal 
     }
 
     /** What can be compared. */
-    public enum Subject {
+    public enum Subject implements LowerCaseEnum {
         /** What the query says now. */
         VALUE,
         /** What it said when the wave began. */
         BEFORE,
         /** The first divided by the second. */
-        RATIO;
-
-        /** Spelling in the repository. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        RATIO
     }
 
     /** How it is compared. */

@@ -3,10 +3,10 @@ package dev.myriarch.fleet.gitops.model;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.platform.domain.IssueCode;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -142,7 +142,7 @@ public record Issue(
     }
 
     /** Errors keep a revision from being applied; warnings and remarks do not. */
-    public enum Severity {
+    public enum Severity implements LowerCaseEnum {
         ERROR,
         WARNING,
         /** Nothing is wrong; somebody may want to know all the same. */
@@ -159,11 +159,6 @@ public record Issue(
         /** Empty when there is none of this spelling. */
         public static Optional<Severity> of(String text) {
             return Arrays.stream(values()).filter(each -> each.text().equals(text)).findFirst();
-        }
-
-        /** Spelling in answers and reports. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.myriarch.fleet.gitops.model;
 import dev.myriarch.fleet.gitops.model.Executor.SecretReference;
 import dev.myriarch.fleet.gitops.setting.PolicySetting;
 import dev.myriarch.fleet.gitops.setting.PolicySettings;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.platform.domain.Selector;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -136,16 +137,11 @@ public record RolloutPolicy(
     }
 
     /** What it means when a query gives nothing. */
-    public enum NoData {
+    public enum NoData implements LowerCaseEnum {
         /** Neither yes nor no. */
         WAIT,
         PASS,
-        FAIL;
-
-        /** Spelling in the repository. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        FAIL
     }
 
     /**
@@ -160,17 +156,12 @@ public record RolloutPolicy(
     public record FailureThreshold(int maxFailed, int maxFailedPercent) {}
 
     /** What happens when a wave has failed. */
-    public enum OnFailure {
+    public enum OnFailure implements LowerCaseEnum {
         PAUSE,
         ROLLBACK;
 
         public static OnFailure of(String text) {
             return valueOf(text.toUpperCase(Locale.ROOT));
-        }
-
-        /** Spelling in the repository. */
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
         }
     }
 

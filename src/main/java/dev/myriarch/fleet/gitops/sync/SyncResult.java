@@ -1,11 +1,12 @@
 package dev.myriarch.fleet.gitops.sync;
 
 import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import java.util.List;
 import java.util.Locale;
 
 /** How a sync of the past ended. */
-public enum SyncResult {
+public enum SyncResult implements LowerCaseEnum {
     APPLIED,
     UNCHANGED,
     INVALID,
@@ -13,11 +14,6 @@ public enum SyncResult {
     HELD_BACK,
     /** The repository could not be read, or the sync did not come to an end. */
     ERROR;
-
-    /** As the API, the database and the metrics spell it. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     public static SyncResult of(String text) {
         // A replica of an older version writes "failed" while both run.

@@ -4,13 +4,12 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /** A part of a host, other than the collector, that its updater installs as an OpAMP package. */
-public enum HostPackage {
+public enum HostPackage implements LowerCaseEnum {
     SUPERVISOR,
     UPDATER,
     CONNECTION,
@@ -33,11 +32,6 @@ public enum HostPackage {
     public static final String EMPTY_VERSION = "none";
 
     private static final Pattern VERSION = Pattern.compile("[0-9A-Za-z][0-9A-Za-z.+-]{0,127}");
-
-    /** The name in OpAMP, settings, the database and the API: lower case. */
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     public static Optional<HostPackage> parse(String text) {
         return Arrays.stream(values()).filter(each -> each.text().equals(text)).findFirst();

@@ -1,6 +1,7 @@
 package dev.myriarch.lib.sigstore.tuf;
 
 import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.json.JsonException;
 import dev.myriarch.lib.json.JsonLimits;
@@ -11,7 +12,6 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
@@ -20,15 +20,11 @@ final class Metadata {
     private static final JsonLimits LIMITS =
             new JsonLimits(TufClient.MAXIMUM_BYTES, 20, 50_000, 19);
 
-    enum Role {
+    enum Role implements LowerCaseEnum {
         ROOT,
         TIMESTAMP,
         SNAPSHOT,
         TARGETS;
-
-        String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
 
         String file() {
             return text() + ".json";
