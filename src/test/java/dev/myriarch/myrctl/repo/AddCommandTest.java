@@ -292,6 +292,7 @@ final class AddCommandTest {
                     """
                     ngnix                                   | did you mean
                     log-files                               | needs a value for include
+                    opensearch --param endpoint=https://o   | inOutage: Confirms that logs are lost
                     log-files --param include=/a            | already has the fragment log-files
                     log-files --param include=,             | must not be empty
                     nginx --param intervall=5s              | did you mean

@@ -121,9 +121,12 @@ public final class ParameterValues {
         for (Parameter parameter : entry.parameters()) {
             if (parameter.required() && !values.containsKey(parameter.name())) {
                 throw invalid(
-                        "%s needs a value for %s, such as --param '%2$s=%s'"
+                        "%s needs a value for %s, such as --param '%2$s=%s'. %2$s: %s"
                                 .formatted(
-                                        entry.name(), parameter.name(), text(parameter.value())));
+                                        entry.name(),
+                                        parameter.name(),
+                                        text(parameter.value()),
+                                        name.expand(parameter.description())));
             }
             values.putIfAbsent(parameter.name(), name.expand(parameter.value()));
         }
