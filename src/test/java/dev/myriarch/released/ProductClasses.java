@@ -100,8 +100,10 @@ record ProductClasses(List<String> names) {
 
     /** A method of an object, or a static one of a class, that accepts these arguments. */
     static Object call(Object target, String name, Object... arguments) {
+        // The first has the private methods, and the second the inherited ones.
         Method method =
-                Arrays.stream(classOf(target).getDeclaredMethods())
+                Stream.of(classOf(target).getDeclaredMethods(), classOf(target).getMethods())
+                        .flatMap(Arrays::stream)
                         .filter(each -> each.getName().equals(name) && accepts(each, arguments))
                         .findFirst()
                         .orElseThrow(() ->
