@@ -251,6 +251,23 @@ final class ChangeProblemPgTest {
     }
 
     @Test
+    void validationTimeoutBlamesTheHostAndAdvisesNoCommit() {
+        run("start");
+        world.join(
+                FleetId.of("pay-staging"),
+                host ->
+                        host.rejectWith(
+                                "configuration validation failed: config validation failed: signal: killed, output: "));
+        run("wait 3");
+
+        assertThat(text(next("pay-staging"), "problem.title"))
+                .isEqualTo("1 host of fleet pay-staging did not apply the configuration");
+        assertThat(status("pay-staging") + myrctl("get agents"))
+                .contains("its validation timed out", "more CPU and memory")
+                .doesNotContain("rejected", "commit a fix");
+    }
+
+    @Test
     void undoneCommitIsAProblemUntilGitRevertsIt() {
         run("push pay-staging.queue=v1; wait 3; undo v1; wait 3");
 

@@ -53,6 +53,7 @@ final class Host {
     private long received;
     private int restartCommands;
     private Optional<Fault> ownFault = Optional.empty();
+    private String rejection = "invalid configuration";
 
     Host(World world, FleetId fleet, int number) {
         this.world = world;
@@ -111,6 +112,11 @@ final class Host {
     /** A fault of the host, whatever it runs. It shows at the next offer or start. */
     void breakWith(Fault fault) {
         ownFault = Optional.of(fault);
+    }
+
+    void rejectWith(String error) {
+        breakWith(Fault.REJECTED);
+        rejection = error;
     }
 
     void repair() {
@@ -260,7 +266,7 @@ final class Host {
                         isRejected
                                 ? RemoteConfigStatuses.RemoteConfigStatuses_FAILED
                                 : RemoteConfigStatuses.RemoteConfigStatuses_APPLIED)
-                .setErrorMessage(isRejected ? "invalid configuration" : "");
+                .setErrorMessage(isRejected ? rejection : "");
         if (!isRejected) {
             hasExporterFailed &= offered.exporter().equals(runs.exporter());
             runs = offered;

@@ -11,6 +11,7 @@ import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.Waiting;
 import dev.myriarch.delivery.rollout.plan.CatchUpWait;
+import dev.myriarch.fleet.agent.ConfigFailure;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.platform.domain.AgentId;
 import java.util.List;
@@ -117,7 +118,7 @@ final class CatchUpReasons {
             return RolloutReasons.live(latest.get(), facts);
         }
         if (host.lack() != Lack.NOT_OFFERED) {
-            return ofHost(host.lack());
+            return ofHost(host.lack(), host.error());
         }
         return waiting.map(wait ->
                         Code.CATCH_UP
@@ -169,6 +170,23 @@ final class CatchUpReasons {
                                         "",
                                         "",
                                         Optional.empty())));
+    }
+
+    /**
+     * @param error with which the host's last configuration failed; may be empty
+     */
+    static HistoryReason ofHost(Lack lack, String error) {
+        if (lack != Lack.FAILED || !ConfigFailure.isValidationTimeout(error)) {
+            return ofHost(lack);
+        }
+        // A timeout says nothing about the configuration, so no commit is advised.
+        return Code.NOT_APPLIED
+                .because("its validation timed out")
+                .withActions(
+                        List.of(
+                                HistoryAction.manual(
+                                        Kind.OTHER,
+                                        "give the host or pod more CPU and memory; the server retries for about 7 minutes, and after that you resync the agent")));
     }
 
     static HistoryReason ofHost(Lack lack) {

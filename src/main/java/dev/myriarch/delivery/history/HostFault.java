@@ -8,6 +8,7 @@ import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Measurement;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
+import dev.myriarch.fleet.agent.ConfigFailure;
 import dev.myriarch.lib.base.Ellipsis;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,10 @@ public record HostFault(String error, List<String> hosts, int hostCount, Evidenc
         public String text() {
             return text;
         }
+    }
+
+    public boolean isValidationTimeout() {
+        return ConfigFailure.isValidationTimeout(error);
     }
 
     /** From the rollout alone; {@link HostFaults} adds what its targets show. */

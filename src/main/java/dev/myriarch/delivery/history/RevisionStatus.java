@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.Assignment;
+import dev.myriarch.fleet.agent.ConfigFailure;
 import dev.myriarch.fleet.agent.ConfigProof;
 import dev.myriarch.lib.base.Plural;
 import java.util.List;
@@ -80,7 +81,9 @@ public record RevisionStatus(
         Optional<Lack> lack = lack(agent);
         int assigned = history.indexOf(history.summary().assigned());
         if (lack.isPresent()) {
-            return lacking(history, index, lack.get(), assigned);
+            String error =
+                    agent.assignment().offer().failure().map(ConfigFailure::error).orElse("");
+            return lacking(history, index, lack.get(), error, assigned);
         }
         Optional<HistoryEntry> open =
                 firstOpen(
@@ -131,7 +134,7 @@ public record RevisionStatus(
      * The agent's own obstacle comes first, unless the fleet has not completed the change either.
      */
     private static RevisionStatus lacking(
-            FleetHistory history, int index, Lack lack, int assigned) {
+            FleetHistory history, int index, Lack lack, String error, int assigned) {
         Optional<HistoryEntry> open =
                 firstOpen(
                         history.entries().stream()
@@ -149,7 +152,7 @@ public record RevisionStatus(
                 history.summary()
                         .catchUp()
                         .filter(each -> lack == Lack.NOT_OFFERED && each.code() == Code.CATCH_UP)
-                        .orElse(CatchUpReasons.ofHost(lack));
+                        .orElse(CatchUpReasons.ofHost(lack, error));
         return behind(history, index, lack == Lack.FAILED ? State.STOPPED : State.WAITING, reason);
     }
 

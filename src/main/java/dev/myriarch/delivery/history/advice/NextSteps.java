@@ -115,16 +115,21 @@ public final class NextSteps {
         if (at.fault().hosts().isEmpty()) {
             return NextStep.ask("is the fault in the configuration, or on the host?", answers);
         }
-        String hosts = Plural.of(at.fault().hostCount(), "host");
-        String title =
-                at.reason().code() == Code.RENDER_ERROR
-                        ? "the configuration does not render for " + hosts + " of fleet %2$s"
-                        : hosts + " of fleet %2$s rejected the configuration";
         return NextStep.of(
-                at.problem(title, true, List.of()),
+                at.problem(hostsTitle(at), true, List.of()),
                 answers,
                 each ->
                         each.kind() != Kind.FIX
                                 && at.fault().evidence() != HostFault.Evidence.NONE);
+    }
+
+    private static String hostsTitle(Situation at) {
+        String hosts = Plural.of(at.fault().hostCount(), "host") + " of fleet %2$s";
+        if (at.reason().code() == Code.RENDER_ERROR) {
+            return "the configuration does not render for " + hosts;
+        }
+        return at.fault().isValidationTimeout()
+                ? hosts + " did not apply the configuration"
+                : hosts + " rejected the configuration";
     }
 }
