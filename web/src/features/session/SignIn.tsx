@@ -55,7 +55,7 @@ export function SignIn({
   const way = chosen ?? (oidcEnabled ? undefined : ways[0]);
   if (!way && !oidcEnabled) {
     return (
-      <FormProblem text="No sign-in method is configured. See the auth section of the server configuration." />
+      <FormProblem text="No sign-in method is available. If the one-time token has been used, replace it in auth.bootstrapAdmin.tokenFile. Otherwise, see the auth section of the server configuration." />
     );
   }
   return (
