@@ -66,7 +66,7 @@ record CollectorDownload(CliContext cli) {
             return program;
         } catch (FetchException e) {
             throw CommandException.trouble(
-                    "the collector was not downloaded: %s. Use --collector PATH, or set %s"
+                    "the collector was not downloaded: %s. Use --collector PATH, or set %s; for a private CA, set MYRCTL_COLLECTOR_CA_FILE"
                             .formatted(e.getMessage(), MIRROR));
         } catch (IOException e) {
             throw CommandException.trouble(
