@@ -179,7 +179,7 @@ refused() {
     fleet_ambiguous) next='several fleets with the same priority match this host: correct their selectors' ;;
     fleet_mismatch) next='the site options match a fleet other than --fleet' ;;
     rollout_blocking) next='a rollout in the fleet is stopped or rolling back: resolve it first' ;;
-    no_target_version) next='the fleet has no target version: choose one' ;;
+    no_target_version) next='the fleet has no collector version: set spec.collector.version in Git, or choose a version in the UI' ;;
     version_not_allowed) next='the fleet does not allow this --collector-version' ;;
     platform_not_supported) next="the server has no files for linux/$architecture" ;;
     unknown_version | unknown_supervisor_version)

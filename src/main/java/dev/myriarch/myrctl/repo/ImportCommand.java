@@ -142,6 +142,12 @@ public final class ImportCommand implements Callable<Integer> {
         report.secrets(Optional.ofNullable(secretsFolder).map(cli::shown));
         Report validation = newIssues(before, after);
         report.summary(failed, validation);
+        if (sources.stream().anyMatch(each -> !each.isWorkload())) {
+            // Not written, because the updater would move each host to that version.
+            cli.out()
+                    .println(
+                            "note: the installer for hosts needs spec.collector.version in each fleet; set it to the version that they run");
+        }
         cli.out().println(nextStep(areHosts));
         return failed == 0 && validation.errors() == 0 ? 0 : CommandException.NEGATIVE;
     }

@@ -47,8 +47,8 @@ final class ImportReport {
         }
         failures.forEach(this::print);
         print(
-                "self-telemetry adds a metric reader and a log exporter under service.telemetry, which"
-                        + " report to the server; delete selfTelemetry from a fleet to get exactly the original");
+                "self-telemetry adds a metric reader and a log exporter that report to the server, and"
+                        + " with contents also pipelines that count logs; delete selfTelemetry from a fleet to get exactly the original");
         return failed;
     }
 

@@ -82,6 +82,7 @@ final class ImportDirectoryTest {
         assertThat(run.out())
                 .contains(
                         "imported 200 configurations into 5 fleets: all match their originals",
+                        "the installer for hosts needs spec.collector.version in each fleet",
                         "  db-7.example.com: POSTGRESQL_PASSWORD (receivers::postgresql::password), OTLPHTTP_AUTHORIZATION");
         assertThat(files("gitops/fleets").stream().map(file -> file.getFileName().toString()))
                 .containsExactly("cache.yaml", "db.yaml", "edge.yaml", "gateway.yaml", "web.yaml");
