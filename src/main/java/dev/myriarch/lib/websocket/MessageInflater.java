@@ -14,11 +14,11 @@ final class MessageInflater implements AutoCloseable {
 
     private static final int WINDOW = 32 << 10;
 
-    /**
-     * The end that every sender takes away, and a last empty block: only when the data were whole
-     * does the stream end with exactly these bytes.
-     */
-    private static final byte[] END = {0, 0, -1, -1, 1, 0, 0, -1, -1};
+    /** The end that every sender takes away. */
+    private static final byte[] END = {0, 0, -1, -1};
+
+    /** An empty final block: it ends the stream and adds nothing, unless the data are truncated. */
+    private static final byte[] FINAL_BLOCK = {1, 0, 0, -1, -1};
 
     /** Made for the first bytes: until they come, a message costs nothing. */
     private @Nullable Inflater made;
@@ -96,7 +96,9 @@ final class MessageInflater implements AutoCloseable {
      */
     void finish() throws WebSocketFailure {
         accept(END, 0, END.length);
-        if (!inflater().finished()) {
+        int size = target.size();
+        accept(FINAL_BLOCK, 0, FINAL_BLOCK.length);
+        if (!inflater().finished() || target.size() != size) {
             throw invalid();
         }
     }
