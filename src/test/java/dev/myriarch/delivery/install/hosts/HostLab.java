@@ -305,6 +305,14 @@ final class HostLab implements AutoCloseable {
         Await.patiently(() -> what, LONG, condition);
     }
 
+    void awaitOffline(Machine host) {
+        await(
+                host.name() + " is offline",
+                () ->
+                        ApiClient.text(collector(host), "status").equals("offline")
+                                && ApiClient.text(updater(host), "status").equals("offline"));
+    }
+
     String journals() {
         return machines.journals();
     }

@@ -143,6 +143,9 @@ final class LifecycleTasks implements HostTasks {
             throws IOException {
         life.backend().defer(key(3));
         Shell.run("ip -n web-1 link set eth0 down");
+        // Otherwise the restarted server expects it back, and can give it a wave of its own, after
+        // which the next wave awaits an approval.
+        life.lab().awaitOffline(host);
         life.startRotation(4);
         life.finishRotation(4, others);
         life.awaitCount(2, 3);

@@ -30,7 +30,7 @@ final class RevokeTasks implements HostTasks {
 
         String id = ApiClient.text(lab.collector(stolen), "id");
         runSection(server, "Revoke a host");
-        awaitOffline(lab, stolen);
+        lab.awaitOffline(stolen);
         stolen.run("systemctl restart otelcol-supervisor myriarch-updater");
         lab.sendLog(stolen, "the collector keeps running");
         assertThat(status(lab.collector(stolen))).isEqualTo("offline");
@@ -48,8 +48,8 @@ final class RevokeTasks implements HostTasks {
         server.run("(" + block("Replace a token") + ") >/check/second");
         assertThat(runSection(server, "Revoke a token"))
                 .contains("would revoke first, which has 2 agents and 2 host credentials");
-        awaitOffline(lab, stolen);
-        awaitOffline(lab, other);
+        lab.awaitOffline(stolen);
+        lab.awaitOffline(other);
         lab.sendLog(other, "the collector keeps running");
         HostTasks.passed("revoke a token: all its hosts are offline");
 
@@ -76,14 +76,6 @@ final class RevokeTasks implements HostTasks {
     private static void assertOnline(HostLab lab, Machine host) {
         assertThat(List.of(lab.collector(host), lab.updater(host)))
                 .allMatch(agent -> status(agent).equals("online"));
-    }
-
-    private static void awaitOffline(HostLab lab, Machine host) {
-        lab.await(
-                host.name() + " is offline",
-                () ->
-                        status(lab.collector(host)).equals("offline")
-                                && status(lab.updater(host)).equals("offline"));
     }
 
     private static void awaitLinked(HostLab lab, Machine host) throws IOException {
