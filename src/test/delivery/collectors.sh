@@ -97,8 +97,9 @@ prepare_collectors() {
   supervisor_image "$upstream-opampsupervisor:0.164.0" | images import -
   collector_image "$upstream-contrib:0.164.0" otelcol-kubernetes | images import -
   # The same programs stand in for the release that "myrctl init" names.
-  images tag "$upstream-opampsupervisor:"{0.164.0,0.166.0}
-  images tag "$upstream-contrib:"{0.164.0,0.166.0}
+  local starter_tag=0.166.0
+  images tag "$upstream-opampsupervisor:0.164.0" "$upstream-opampsupervisor:$starter_tag"
+  images tag "$upstream-contrib:0.164.0" "$upstream-contrib:$starter_tag"
   images import "myriarch-updater_${version}_linux_$machine.oci.tar"
 }
 
