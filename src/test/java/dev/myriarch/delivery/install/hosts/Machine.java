@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.install.hosts;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.ProcessUnderTest;
 import java.io.IOException;
@@ -80,11 +82,19 @@ final class Machine implements AutoCloseable {
     void kill() {
         ProcessUnderTest running = boot;
         if (running != null) {
-            ProcessHandle.of(init).filter(_ -> init > 0).ifPresent(ProcessHandle::destroyForcibly);
+            ProcessHandle.of(init).filter(_ -> init > 0).ifPresent(Machine::stopAndKill);
             running.awaitExit(LIMIT);
             running.close();
             boot = null;
         }
+    }
+
+    /** A process that outlived systemd would see its requests fail, and react to that. */
+    private static void stopAndKill(ProcessHandle systemd) {
+        String pids = systemd.descendants().map(each -> " " + each.pid()).collect(joining());
+        // One of them may have ended.
+        Shell.run("kill -STOP" + pids + " || true");
+        systemd.destroyForcibly();
     }
 
     /** Runs a script as root and returns what it printed; fails at its first command that fails. */
