@@ -63,7 +63,7 @@ func (s *state) answer(message *protobufs.AgentToServer) *protobufs.ServerToAgen
 	if accepts != 0 && (agent.status == nil || !bytes.Equal(agent.status.LastRemoteConfigHash, s.hash)) {
 		answer.RemoteConfig = &protobufs.AgentRemoteConfig{
 			ConfigHash: s.hash,
-			Config: &protobufs.AgentConfigMap{ConfigMap: map[string]*protobufs.AgentConfigFile{
+			Config: &protobufs.AgentConfigMap{ConfigMap: map[string]*protobufs.AgentConfigObject{
 				"myriarch.yaml": {Body: s.body, ContentType: "text/yaml"},
 			}},
 		}

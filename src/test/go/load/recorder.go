@@ -102,7 +102,7 @@ func (r *recorder) offer(config []byte) script {
 	s := script{Offered: time.Now()}
 	r.send(&protobufs.ServerToAgent{RemoteConfig: &protobufs.AgentRemoteConfig{
 		ConfigHash: hash[:],
-		Config:     &protobufs.AgentConfigMap{ConfigMap: map[string]*protobufs.AgentConfigFile{"myriarch.yaml": {Body: config}}},
+		Config:     &protobufs.AgentConfigMap{ConfigMap: map[string]*protobufs.AgentConfigObject{"myriarch.yaml": {Body: config}}},
 	}})
 	for applied := false; !applied; {
 		next := <-r.steps

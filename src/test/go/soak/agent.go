@@ -167,7 +167,7 @@ func (a *agent) effective(context.Context) (*protobufs.EffectiveConfig, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return &protobufs.EffectiveConfig{ConfigMap: &protobufs.AgentConfigMap{
-		ConfigMap: map[string]*protobufs.AgentConfigFile{"": {Body: a.body, ContentType: "text/yaml"}},
+		ConfigMap: map[string]*protobufs.AgentConfigObject{"": {Body: a.body, ContentType: "text/yaml"}},
 	}}, nil
 }
 

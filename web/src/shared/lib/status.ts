@@ -3,13 +3,7 @@ import { assertNever } from './assertNever';
 
 /** The status vocabulary: each has one icon, one colour and one pattern everywhere. */
 export type Tone =
-  | 'ok'
-  | 'progressing'
-  | 'waiting'
-  | 'attention'
-  | 'failed'
-  | 'offline'
-  | 'unknown';
+  'ok' | 'progressing' | 'waiting' | 'attention' | 'failed' | 'offline' | 'unknown';
 
 /** `icon` replaces the tone's, where two states of one chart share a tone. */
 export type StatusWord = { tone: Tone; word: string; icon?: 'arrowDown' | 'commit' };

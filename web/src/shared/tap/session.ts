@@ -56,7 +56,7 @@ async function poll(
 ): Promise<TapState> {
   let state = last;
   try {
-    for (let more = true; more; ) {
+    for (let more = true; more;) {
       const query = { after: state.records.at(-1)?.sequence ?? 0 };
       const page = await get('/agents/{id}/temporary-changes/{change}/records', { path, query });
       state = { ...state, change: page.change, records: [...state.records, ...page.items] };
