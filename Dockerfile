@@ -1,7 +1,7 @@
 # Builds the server's image from this checkout: the files of scripts/package/images, with no JDK or Node on the machine.
 # See docs/operate/containers.md.
-ARG NODE_IMAGE=docker.io/library/node:24-slim
-ARG MAVEN_IMAGE=docker.io/library/maven:3.9-eclipse-temurin-25
+ARG NODE_IMAGE=docker.io/library/node:26-slim
+ARG MAVEN_IMAGE=docker.io/library/maven:3.10-eclipse-temurin-25
 
 FROM ${NODE_IMAGE} AS node
 

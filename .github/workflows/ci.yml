@@ -20,7 +20,7 @@ jobs:
         include:
           - {os: macos-15, node: latest, java: "25"}
           - {os: ubuntu-24.04, node: latest, java: "27"}
-          - {os: ubuntu-24.04-arm, node: "20.19", java: "25"}
+          - {os: ubuntu-24.04-arm, node: "26", java: "25"}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 40
     defaults:
@@ -40,6 +40,7 @@ jobs:
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: ${{ matrix.node }}
+      - run: scripts/tools/install-maven "$RUNNER_TEMP" >>"$GITHUB_PATH"
       - run: scripts/checks/dev
       - run: scripts/test
       - if: failure()
@@ -64,6 +65,13 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - run: scripts/tools/install-maven "$RUNNER_TEMP" >>"$GITHUB_PATH"
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: "26"
+      - uses: actions/setup-python@6d4fd22b20465ccc0f7354476588e8df7c9ca0e0 # v7.1.0
+        with:
+          python-version-file: .python-version
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
           go-version-file: src/test/go/go.mod # the runner's own Go is too old for the collector

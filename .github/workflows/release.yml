@@ -32,6 +32,10 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - run: scripts/tools/install-maven "$RUNNER_TEMP" >>"$GITHUB_PATH"
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: "26"
       - if: runner.os == 'Linux'
         run: sudo apt-get update -qq && sudo apt-get install -y -qq rpm
       - run: scripts/release --dry-run dist

@@ -43,6 +43,13 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - run: scripts/tools/install-maven "$RUNNER_TEMP" >>"$GITHUB_PATH"
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: "26"
+      - uses: actions/setup-python@6d4fd22b20465ccc0f7354476588e8df7c9ca0e0 # v7.1.0
+        with:
+          python-version-file: .python-version
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
           go-version-file: src/test/go/go.mod # the runner's own Go is too old for the collector

@@ -1,6 +1,6 @@
 module myriarch.dev/scripts/component-fields
 
-go 1.25.0
+go 1.27
 
 require (
 	go.opentelemetry.io/collector/component v1.55.0

@@ -23,7 +23,7 @@ final class ToolchainScriptTest {
             """
             set -euo pipefail
             . scripts/lib.sh
-            PATH=$HOME/bin os=Linux macos=15.1 node=24.0.0 maven=3.8.1 maven_jdk=25.0.1
+            PATH=$HOME/bin os=Linux macos=15.1 node=26.0.0 maven=3.10.0 maven_jdk=25.0.1
             uname() { echo "$os"; }
             sw_vers() { echo "$macos"; }
             node() { echo "v$node"; }
@@ -44,10 +44,10 @@ final class ToolchainScriptTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "node=20.19.0",
-                "node=22.12.0",
-                "node=26.1.0",
-                "maven=3.10.0",
+                "node=27.1.0",
+                "accept_pipeline_tools; node=20.19.0 maven=3.8.1",
+                "accept_pipeline_tools; node=22.12.0",
+                "accept_pipeline_tools; node=24.0.0",
                 "maven=4.0.0-rc-5",
                 "os=Darwin macos=12.3",
                 "os=Darwin macos=26.0.1",
@@ -63,16 +63,18 @@ final class ToolchainScriptTest {
             textBlock =
                     """
                     node=18.20.0            | Node 18.20.0 is not supported | nodejs.org
-                    node=20.18.3            | Node 20.18.3 is not supported | 20.19+
-                    node=21.19.0            | Node 21.19.0 is not supported | 24 or newer
-                    node=22.11.0            | Node 22.11.0 is not supported | 22.12+
+                    node=25.9.0             | Node 25.9.0 is not supported  | 26 or newer
+                    accept_pipeline_tools; node=20.18.3 | Node 20.18.3 is not supported | 26 or newer
+                    accept_pipeline_tools; node=21.19.0 | Node 21.19.0 is not supported | 26 or newer
+                    accept_pipeline_tools; node=22.11.0 | Node 22.11.0 is not supported | 26 or newer
+                    accept_pipeline_tools; maven=3.6.3  | Maven 3.6.3 is not supported  | 3.10 or newer
                     node=23.12.0 os=Darwin  | Node 23.12.0 is not supported | brew install node
                     node() { return 1; }    | "node --version" failed       | nodejs.org
                     unset -f node           | Node is missing               | nodejs.org
                     unset -f npm            | npm is missing                | nodejs.org
-                    maven=3.6.3             | Maven 3.6.3 is not supported  | maven.apache.org
+                    maven=3.9.9             | Maven 3.9.9 is not supported  | maven.apache.org
                     unset -f mvn; os=Darwin | Maven is missing              | brew install maven
-                    mvn() { echo a; echo b; } | "mvn --version" failed (a)  | 3.8 or newer
+                    mvn() { echo a; echo b; } | "mvn --version" failed (a)  | 3.10 or newer
                     maven_jdk=1.8.0_402     | Maven uses JDK 8              | ~/.mavenrc
                     unset JAVA_HOME         | no JDK was found              | adoptium.net
                     JAVA_HOME= os=Darwin    | no JDK was found              | brew install openjdk@25

@@ -61,7 +61,7 @@ jobs:
         with: {distribution: temurin, java-version: "25", overwrite-settings: false}
       - if: env.BUILD_MYRCTL == 'yes'
         uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with: {node-version: "24"}
+        with: {node-version: "26"}
       - name: Build myrctl
         if: env.BUILD_MYRCTL == 'yes'
         env:
