@@ -95,7 +95,8 @@ describe('the page of an agent', () => {
     const table = screen.getByRole('table');
     expect(within(table).getByRole('columnheader', { name: 'Desired' })).toBeDefined();
     expect(within(table).getByRole('columnheader', { name: 'Effective' })).toBeDefined();
-    const changed = within(table).getByRole('row', { name: /timeout: 5s.*timeout: 200ms/ });
+    const changed = within(table).getByRole('row', { name: /timeout:.*5s/ });
+    expect(changed.textContent).toMatch(/timeout: 5s.*timeout: 200ms/);
     expect(changed.dataset.kind).toBe('changed');
   });
 

@@ -124,8 +124,8 @@ function FacetGroup({
             setAll(true);
           }}
         >
-          Show all {countText(values.length)}
-          <span className="visually-hidden"> values of {DIMENSION_LABELS[dimension]}</span>
+          Show all {countText(values.length)}{' '}
+          <span className="visually-hidden">values of {DIMENSION_LABELS[dimension]}</span>
         </button>
       )}
     </fieldset>
