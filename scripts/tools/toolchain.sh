@@ -87,14 +87,14 @@ use_jdk() {
 # The pipelines that "myrctl init" has written into users' repositories build myrctl with Debian's Maven and Node.
 # After this call, this script and those that it starts accept them.
 accept_pipeline_tools() {
-  export MYRIARCH_PIPELINE_TOOLS=1
+  export ACCEPT_PIPELINE_TOOLS=1
 }
 
 # Call use_jdk first.
 need_maven() {
   local advice output maven_pattern='Apache Maven (([0-9]+)\.([0-9]+)[0-9.]*)'
   local java_pattern='Java version: (1\.)?([0-9]+)' oldest=10
-  [ -z "${MYRIARCH_PIPELINE_TOOLS:-}" ] || oldest=8
+  [ -z "${ACCEPT_PIPELINE_TOOLS:-}" ] || oldest=8
   advice="install Maven 3.10 or newer: $(install_advice maven)"
   command -v mvn >/dev/null || fail "Maven is missing; $advice"
   output=$(mvn -B --version 2>&1) || true
@@ -116,7 +116,7 @@ need_node() {
   fi
   major=${BASH_REMATCH[2]} minor=${BASH_REMATCH[3]}
   supported=$((major >= 26))
-  [ -z "${MYRIARCH_PIPELINE_TOOLS:-}" ] ||
+  [ -z "${ACCEPT_PIPELINE_TOOLS:-}" ] ||
     supported=$(((major == 20 && minor >= 19) || (major == 22 && minor >= 12) || major >= 24))
   ((supported)) || fail "Node ${BASH_REMATCH[1]} is not supported; $advice"
   command -v npm >/dev/null || fail "npm is missing; $advice"
