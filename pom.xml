@@ -542,7 +542,8 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xlint:all,-processing,-serial,-classfile</arg>
+                <!-- protoc generates fall-through cases. Error Prone's FallThrough checks all other code. -->
+                <arg>-Xlint:all,-processing,-serial,-classfile,-fallthrough</arg>
                 <arg>-Werror</arg>
                 <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/error-prone/generated-sources/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:OFF</arg>
                 <arg>-J-XX:TieredStopAtLevel=1</arg>

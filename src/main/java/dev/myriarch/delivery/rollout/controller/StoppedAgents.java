@@ -51,7 +51,7 @@ public record StoppedAgents(
         }
         Map<AgentId, StoppedRollout> stopped = new HashMap<>();
         byFleet.forEach((fleet, rendered) -> stopped.putAll(inFleet(fleet, rendered)));
-        return stopped;
+        return Map.copyOf(stopped);
     }
 
     private Map<AgentId, StoppedRollout> inFleet(String fleet, Map<AgentId, ConfigHash> rendered) {
