@@ -63,7 +63,7 @@ record ResultComparison(VaryingValues varying) {
                     differences.addAll(ofValue(path + "." + name, value, is.at(name)));
                 }
             });
-            return differences;
+            return List.copyOf(differences);
         }
         if (was instanceof Value.Sequence(var before) && is instanceof Value.Sequence(var after)) {
             return ofList(path, before, after);
@@ -102,7 +102,7 @@ record ResultComparison(VaryingValues varying) {
                             .min(Comparator.comparingInt(List::size))
                             .orElseThrow());
         }
-        return differences;
+        return List.copyOf(differences);
     }
 
     private String text(Value value) {

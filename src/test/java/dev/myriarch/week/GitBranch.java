@@ -245,7 +245,7 @@ final class GitBranch implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return trees;
+        return List.copyOf(trees);
     }
 
     /** Returns false, and commits nothing, if Git would stop. */

@@ -7,6 +7,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.outbound.OutboundResponse;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,7 @@ final class AwxJobs {
             results.failure(job, host)
                     .ifPresent(reason -> failures.put(host, "AWX job " + id + " " + reason));
         }
-        return failures;
+        return Collections.unmodifiableMap(failures);
     }
 
     private static boolean isFinished(Map<String, Value> job) {

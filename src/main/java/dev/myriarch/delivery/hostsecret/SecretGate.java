@@ -10,6 +10,7 @@ import dev.myriarch.lib.base.names.HostSecretNames;
 import dev.myriarch.platform.auth.token.HostRoute;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ public record SecretGate(HostSecrets secrets, SecretNeeds needs, SecretsSource.F
                 waits.put(need.collector(), SecretWaitRule.explain(need, awaited, granted, limit));
             }
         });
-        return waits;
+        return Collections.unmodifiableMap(waits);
     }
 
     /** For each collector's offered configuration or, once that is applied, its assigned one. */

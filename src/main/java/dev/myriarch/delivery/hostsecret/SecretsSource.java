@@ -10,6 +10,7 @@ import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.lib.base.names.HostSecretNames;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,7 @@ public record SecretsSource(
                     .or(() -> loss(host, fleet.name(), granted.keySet(), needed))
                     .ifPresent(refusal -> refusals.put(host.collector().id(), refusal));
         }
-        return refusals;
+        return Collections.unmodifiableMap(refusals);
     }
 
     @Override

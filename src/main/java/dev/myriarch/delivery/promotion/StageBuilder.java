@@ -203,7 +203,7 @@ final class StageBuilder {
                         Remedy.Kind.PROMOTE,
                         promotion.fleet(),
                         promotion.steps().get(target).revision()));
-        return remedies;
+        return List.copyOf(remedies);
     }
 
     /**

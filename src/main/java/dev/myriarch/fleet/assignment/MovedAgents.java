@@ -97,7 +97,7 @@ public final class MovedAgents {
                         held.add(agent.id());
                     }
                 });
-        return held;
+        return Collections.unmodifiableSet(held);
     }
 
     /** The same for the plan of a revert, which has no pin yet. */

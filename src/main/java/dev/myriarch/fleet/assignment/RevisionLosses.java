@@ -11,6 +11,7 @@ import dev.myriarch.fleet.gitops.model.TimeBudget;
 import dev.myriarch.fleet.gitops.sync.FleetLosses;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -73,7 +74,7 @@ public final class RevisionLosses implements FleetLosses {
                     }
                 });
         alike.retainAll(open);
-        return alike;
+        return Collections.unmodifiableSet(alike);
     }
 
     private static Optional<ConfigHash> hash(

@@ -5,6 +5,7 @@ import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -74,7 +75,7 @@ public final class StoppedChanges {
                         Optional.ofNullable(open.get(agent.id()))
                                 .filter(question -> isStopped(history, question, agent))
                                 .ifPresent(_ -> found.add(agent.id())));
-        return found;
+        return Collections.unmodifiableSet(found);
     }
 
     /** The agents for which the fleet's last good revision renders these configurations. */
@@ -98,7 +99,7 @@ public final class StoppedChanges {
                                                         good.renders(
                                                                 hash, agent, components.of(agent)))
                                                 .ifPresent(_ -> found.add(agent.id()))));
-        return found;
+        return Collections.unmodifiableSet(found);
     }
 
     private boolean isStopped(AssignmentHistory history, Question question, Agent agent) {

@@ -84,7 +84,7 @@ public final class SortedListMap<K extends Comparable<K>, V> extends AbstractMap
         for (Map<K, V> each : maps.subList(next, maps.size())) {
             each.forEach((key, value) -> all.merge(key, value, combine));
         }
-        return all;
+        return copyOf(all);
     }
 
     private boolean isAscending(List<K> list) {

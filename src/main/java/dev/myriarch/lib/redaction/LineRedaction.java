@@ -1,5 +1,7 @@
 package dev.myriarch.lib.redaction;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import dev.myriarch.lib.base.Value;
@@ -120,7 +122,7 @@ final class LineRedaction {
      */
     private String entry(String line, ConfigLocation above, Matcher entry, boolean first) {
         String value = entry.group(3) == null ? "" : entry.group(3).strip();
-        String key = unquote(entry.group(2));
+        String key = unquote(requireNonNull(entry.group(2)));
         boolean named = key.equals("name") || key.equals("key");
         if (first) {
             pair = Optional.empty();
@@ -166,8 +168,9 @@ final class LineRedaction {
         StringBuilder out = new StringBuilder(text.length());
         int copied = 0;
         while (matcher.find()) {
-            String value = unquote(matcher.group(2));
-            ConfigLocation below = location.below(matcher.group(1), false, Optional.empty());
+            String value = unquote(requireNonNull(matcher.group(2)));
+            ConfigLocation below =
+                    location.below(requireNonNull(matcher.group(1)), false, Optional.empty());
             if (below.isSecret(value) && !SecretNames.isHarmlessValue(value)) {
                 out.append(text, copied, matcher.start(2))
                         .append(quoted(redactor.hide(value, below.secrecy())));

@@ -1,5 +1,7 @@
 package dev.myriarch.lib.redaction;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import java.nio.charset.StandardCharsets;
@@ -169,7 +171,7 @@ final class SecretPatterns {
         StringBuilder out = new StringBuilder(text.length());
         int copied = 0;
         do {
-            String secret = matcher.group(1);
+            String secret = requireNonNull(matcher.group(1));
             // In ${env:LOGIN}@host, the colon does not separate a user from a password.
             int reference = matcher.start(1) - VARIABLE.length();
             String whole = text.startsWith(VARIABLE, reference) ? VARIABLE + secret : secret;

@@ -123,7 +123,7 @@ record HelmValues(YamlNode.MappingNode node, Value values, boolean isMerged, boo
                         }
                     });
         }
-        return changes;
+        return List.copyOf(changes);
     }
 
     private PodSettings pod() {

@@ -31,7 +31,7 @@ final class AnsibleHostPattern {
         }
         List<String> names = new ArrayList<>();
         expand(pattern, line, names);
-        return names;
+        return List.copyOf(names);
     }
 
     private static void expand(String pattern, int line, List<String> names) {

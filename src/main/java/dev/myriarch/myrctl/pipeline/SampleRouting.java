@@ -8,6 +8,7 @@ import dev.myriarch.lib.otlp.OtlpSignal;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -227,7 +228,7 @@ final class SampleRouting {
         if (common.isEmpty() || (choices.size() > 1 && !reachesTapped)) {
             common.add(sample.pipeline());
         }
-        return common;
+        return Collections.unmodifiableSet(common);
     }
 
     /** Whether no pipeline has these receivers any more, nor a new one that may replace them. */

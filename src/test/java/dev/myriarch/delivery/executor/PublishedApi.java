@@ -57,7 +57,7 @@ record PublishedApi(Value description, String base) {
                 declared == null
                         ? List.of(name + " never answers " + response.status())
                         : ofBody(name + " answer", response.body(), declared, false));
-        return found;
+        return List.copyOf(found);
     }
 
     /** Names of files and branches have slashes. */
@@ -142,7 +142,7 @@ record PublishedApi(Value description, String base) {
                 found.add(place + " lacks " + key);
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private Map<String, Value> resolved(@Nullable Value part) {

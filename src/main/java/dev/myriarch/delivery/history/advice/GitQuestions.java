@@ -124,7 +124,7 @@ final class GitQuestions {
         }
         revert.ifPresent(each -> answers.add(each.onlyIf(allBad(inGit))));
         answers.add(fix(at, suspects, thenUnpin(at)).onlyIf("you can correct the fault"));
-        return answers;
+        return List.copyOf(answers);
     }
 
     private static NextAnswer deliver(Situation at, OwnCommit fix) {

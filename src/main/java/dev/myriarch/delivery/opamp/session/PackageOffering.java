@@ -27,6 +27,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
@@ -215,7 +216,7 @@ final class PackageOffering {
             }
             headers.put(Brand.RELAY_KEY_HEADER, ports.tokens().relayKey(found.id()).reveal());
         });
-        return headers;
+        return Collections.unmodifiableMap(headers);
     }
 
     private static String endpoint(Agent updater) {

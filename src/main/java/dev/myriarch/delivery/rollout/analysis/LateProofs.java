@@ -15,6 +15,7 @@ import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.platform.domain.AgentId;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -84,7 +85,7 @@ final class LateProofs {
         }
         Map<String, Boolean> result = new HashMap<>();
         shown.forEach(part -> result.put(part, !lacking.contains(part)));
-        return result;
+        return Collections.unmodifiableMap(result);
     }
 
     private boolean lacksProof(AnalyzedTarget target) {

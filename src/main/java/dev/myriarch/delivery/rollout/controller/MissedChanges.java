@@ -12,6 +12,7 @@ import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,6 @@ record MissedChanges(RolloutRunner.Stores stores) {
         // A later commit or a revert may have undone the change without a target for this agent.
         Set<AgentId> good = stores.stopped().withLastGood(current, fleet, configs);
         missed.keySet().retainAll(good);
-        return missed;
+        return Collections.unmodifiableMap(missed);
     }
 }

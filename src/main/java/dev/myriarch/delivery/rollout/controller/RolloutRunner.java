@@ -400,7 +400,7 @@ public final class RolloutRunner {
                             plan.wakeAt(),
                             plan.reason()));
         }
-        return parts;
+        return List.copyOf(parts);
     }
 
     /** The pinned revision, or else the promoted or active one. */

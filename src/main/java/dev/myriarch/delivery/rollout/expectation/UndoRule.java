@@ -95,7 +95,7 @@ public final class UndoRule {
             steps.add(ConfigChange.between(each.get(), later));
             later = each.get();
             if (later.hash().equals(change.from())) {
-                return steps;
+                return List.copyOf(steps);
             }
         }
         return List.of();

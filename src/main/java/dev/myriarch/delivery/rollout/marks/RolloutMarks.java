@@ -174,7 +174,7 @@ public record RolloutMarks(Rollout rollout, List<Target> targets, Instant now) {
                                     unhealthy.getFirst().failure().replace('_', ' '));
             all.add(new Found(failure(Mark.Kind.HEALTH, "", text, unhealthy), occurrence));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     private List<Found> findings(CheckFinding.Severity severity, String occurrence) {

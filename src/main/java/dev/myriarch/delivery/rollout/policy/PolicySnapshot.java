@@ -282,7 +282,7 @@ public record PolicySnapshot(
         }
         List<Wave> waves = new ArrayList<>(declared);
         waves.add(everything("rest"));
-        return waves;
+        return List.copyOf(waves);
     }
 
     private static Wave everything(String name) {

@@ -55,7 +55,7 @@ final class DeltaMetricsCheck {
                         }
                     });
         }
-        return findings;
+        return List.copyOf(findings);
     }
 
     private static Stream<String> deltaSources(Value config) {

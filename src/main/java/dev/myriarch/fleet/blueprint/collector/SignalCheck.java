@@ -13,6 +13,7 @@ import dev.myriarch.fleet.blueprint.collector.ComponentFields.Precision;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.IssueCode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +109,7 @@ final class SignalCheck {
             }
             signals.addAll(each.signals());
         }
-        return signals;
+        return Collections.unmodifiableSet(signals);
     }
 
     /** Where a connector stands in a pipeline. */

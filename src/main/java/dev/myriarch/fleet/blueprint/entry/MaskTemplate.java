@@ -67,7 +67,7 @@ public final class MaskTemplate {
                     name.expand(
                             "set the variable <NAME>_HASH_KEY to the same random letters and digits on each host, or its collector will not start"));
         }
-        return notes;
+        return List.copyOf(notes);
     }
 
     /**

@@ -48,7 +48,7 @@ record RequiredProcessorCheck(
                 .limit(MAX_PATHS)
                 .forEach(each ->
                         findings.add(bypassed(paths.pathTo(each.getKey()), each.getValue())));
-        return findings;
+        return List.copyOf(findings);
     }
 
     /**

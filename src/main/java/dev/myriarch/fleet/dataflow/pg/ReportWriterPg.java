@@ -184,7 +184,7 @@ public final class ReportWriterPg {
                                 after.dropping()));
             }
         }
-        return changes;
+        return List.copyOf(changes);
     }
 
     private static Optional<Update> apply(

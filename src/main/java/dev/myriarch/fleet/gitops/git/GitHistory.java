@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -121,7 +122,7 @@ final class GitHistory {
             }
             commits.add(commit);
         }
-        return commits;
+        return Collections.unmodifiableSet(commits);
     }
 
     private boolean isChange(RevWalk walk, RevCommit commit) throws IOException {

@@ -102,6 +102,6 @@ final class KnownHosts implements ServerKeyDatabase {
             refusal = Optional.of("%s is not a valid known_hosts file".formatted(file));
             return List.of();
         }
-        return keys;
+        return List.copyOf(keys);
     }
 }

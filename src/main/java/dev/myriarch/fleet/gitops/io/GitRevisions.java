@@ -190,7 +190,7 @@ public final class GitRevisions {
                 },
                 "cat-file",
                 "--batch");
-        return files;
+        return List.copyOf(files);
     }
 
     private static byte[] content(DataInputStream in, CommitFiles.Entry blob) throws IOException {

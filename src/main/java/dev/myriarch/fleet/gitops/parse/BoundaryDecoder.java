@@ -85,7 +85,7 @@ final class BoundaryDecoder {
                             entry.flag("allowHostReferences", false),
                             entry.origin()));
         }
-        return required;
+        return List.copyOf(required);
     }
 
     /** A step is required through its last processor, because data has then passed all of them. */

@@ -40,7 +40,7 @@ record StepDecoder(Issues issues) {
         List<Step> steps = new ArrayList<>();
         lists.forEach((pipeline, views) ->
                 views.forEach(view -> step(pipeline, view).ifPresent(steps::add)));
-        return steps;
+        return List.copyOf(steps);
     }
 
     private Optional<Step> step(String pipeline, ObjectView view) {
