@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -72,16 +73,16 @@ record DemoRepository(Path directory, Path quickstart, boolean isTemporary)
     }
 
     /**
-     * @param sync runs for the first commit and after each later one, so that the server has a
-     *     history
+     * @param awaitSync gets the hash of each commit, also of the first; once it returns false, the
+     *     remaining commits are made without it
      */
-    void addHistory(Runnable sync) {
+    void addHistory(Predicate<String> awaitSync) {
         try {
-            sync.run();
+            boolean isSynced = awaitSync.test(git("rev-parse", "HEAD"));
             for (Path patch : list(quickstart.resolveSibling("demo"))) {
                 if (patch.toString().endsWith(".patch")) {
                     git("am", "--quiet", patch.toString());
-                    sync.run();
+                    isSynced = isSynced && awaitSync.test(git("rev-parse", "HEAD"));
                 }
             }
         } catch (IOException | GitException e) {
@@ -120,7 +121,7 @@ record DemoRepository(Path directory, Path quickstart, boolean isTemporary)
     }
 
     /** Without the user's settings, which could ask for a signature or run hooks. */
-    private void git(String... arguments) throws IOException {
+    private String git(String... arguments) throws IOException {
         Map<String, String> environment = withoutGitVariables();
         environment.remove("HOME");
         environment.remove("XDG_CONFIG_HOME");
@@ -138,6 +139,7 @@ record DemoRepository(Path directory, Path quickstart, boolean isTemporary)
                                     arguments[0],
                                     result.error().lines().findFirst().orElse("failed")));
         }
+        return result.text();
     }
 
     /** A variable such as GIT_DIR would direct the commands to another repository. */

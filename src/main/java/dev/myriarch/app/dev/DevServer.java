@@ -17,11 +17,9 @@ import dev.myriarch.app.settings.SeededToken;
 import dev.myriarch.app.settings.ServerSettings;
 import dev.myriarch.app.settings.SettingsResolver;
 import dev.myriarch.app.settings.StartupException;
-import dev.myriarch.delivery.history.pg.HistoryStorePg;
 import dev.myriarch.fleet.gitops.io.DirectorySource;
 import dev.myriarch.fleet.gitops.io.RepositoryLimits;
 import dev.myriarch.fleet.gitops.model.Issue;
-import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.RepositorySource;
 import dev.myriarch.fleet.gitops.sync.SyncOutcome;
 import dev.myriarch.lib.base.Secret;
@@ -46,7 +44,6 @@ import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -60,9 +57,6 @@ import java.util.stream.Stream;
 
 /** A server with a database of its own, as {@code myriarchd dev} runs it. */
 final class DevServer implements AutoCloseable {
-    private static final Duration HISTORY_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration HISTORY_POLL_INTERVAL = Duration.ofMillis(20);
-
     private final Lifecycle lifecycle;
     private final URI url;
     private static final Logger LOG = System.getLogger("dev.myriarch.app");
@@ -162,16 +156,11 @@ final class DevServer implements AutoCloseable {
         core.repository().snapshot().reload();
         Runnable start = () -> new Server(settings, core, lifecycle, () -> {}).start(listeners);
         if (demo.isPresent()) {
-            Runnable sync = () -> firstSync(core, demo.get().directory().toString());
             boolean isNew = demo.get().create();
-            sync.run();
+            firstSync(core, demo.get().directory().toString());
             start.run();
             if (isNew) {
-                demo.get()
-                        .addHistory(() -> {
-                            sync.run();
-                            awaitHistory(core);
-                        });
+                demo.get().addHistory(new DemoSync(core)::await);
             }
         } else {
             // A Git server may be away, so the first look at it is the one of the job.
@@ -336,7 +325,10 @@ final class DevServer implements AutoCloseable {
                                 Tokens.displayPrefix(text)));
     }
 
-    /** A broken repository is an error of the start when there is nothing else to go on with. */
+    /**
+     * A broken repository is an error of the start when there is nothing else to go on with. Call
+     * this only before the server starts: from then on, the leader's job uses the syncer.
+     */
     private static void firstSync(Core core, String repository) {
         SyncOutcome outcome = sync(core);
         SyncLog.write(outcome);
@@ -356,23 +348,6 @@ final class DevServer implements AutoCloseable {
                     throw new StartupException(
                             "cannot read the repository %s: %s; choose another with --gitops"
                                     .formatted(repository, oneLine(message)));
-        }
-    }
-
-    /** The leader lists all commits that arrive between two of its passes as one entry. */
-    private static void awaitHistory(Core core) {
-        var store = new HistoryStorePg(core.database());
-        Snapshot active = core.repository().snapshot().current().orElseThrow();
-        long end = System.nanoTime() + HISTORY_TIMEOUT.toNanos();
-        while (System.nanoTime() - end < 0
-                && store.all().values().stream()
-                        .noneMatch(each -> each.revision().equals(active.revision()))) {
-            try {
-                Thread.sleep(HISTORY_POLL_INTERVAL);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new StartupException("startup was interrupted", e);
-            }
         }
     }
 

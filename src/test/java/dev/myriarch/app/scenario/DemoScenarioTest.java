@@ -78,6 +78,43 @@ final class DemoScenarioTest {
         assertThat(repository).as("--ephemeral keeps nothing").doesNotExist();
     }
 
+    /** The commits take several seconds, in which the leader's job also polls the repository. */
+    @Test
+    void syncsEachCommitOfALongHistoryOnce() throws IOException {
+        Path quickstart = folder.resolve("quickstart");
+        assertThat(CommandRun.in(folder, "init", "quickstart").exitCode()).isZero();
+        Path patches = Files.createDirectory(folder.resolve("demo"));
+        int count = 80;
+        for (int number = 0; number < count; number++) {
+            Files.writeString(
+                    patches.resolve(number + ".patch"),
+                    """
+                    From: Platform team <platform@example.com>
+                    Subject: Add note %1$d
+
+                    --- /dev/null
+                    +++ b/notes/%1$d.md
+                    @@ -0,0 +1 @@
+                    +note
+                    """
+                            .formatted(number));
+        }
+
+        try (ProcessUnderTest server =
+                launch("--default-demo", "--default-gitops", quickstart.toString())) {
+            String _ = server.awaitLine("ready in ", SOON);
+            server.signal("TERM");
+            assertThat(server.awaitEnd(SOON)).isZero();
+
+            assertThat(server.errors())
+                    .noneMatch(line -> line.contains("the repository cannot be read"))
+                    .filteredOn(line -> line.contains("accepted revision "))
+                    .map(line -> line.replaceAll(".*accepted revision (\\w+).*", "$1"))
+                    .doesNotHaveDuplicates()
+                    .hasSize(count + 1);
+        }
+    }
+
     @Test
     void leavesADirectoryWithOtherFilesAlone() throws IOException {
         Path own = Files.writeString(folder.resolve("notes.txt"), "mine");
