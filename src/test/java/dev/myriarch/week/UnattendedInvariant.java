@@ -116,6 +116,10 @@ final class UnattendedInvariant implements Invariant {
                         fleet,
                         "a replaced value that may be staging's form of a waiting change");
                 exemptFleetIf(
+                        fleet.isProduction() && replacesPossibleOriginal(commit, fleet),
+                        fleet,
+                        "a replaced override of staging that a waiting per-host value may copy");
+                exemptFleetIf(
                         fleet.isProduction() && editsWaitingMask(commit, fleet),
                         fleet,
                         "a second edit of a mask before the promotion of the first");
@@ -277,6 +281,30 @@ final class UnattendedInvariant implements Invariant {
             }
         }
         return false;
+    }
+
+    /** A per-host value at a path that only staging has changed waits for staging's value there. */
+    private boolean replacesPossibleOriginal(GitBranch.Entry commit, FleetId production) {
+        FleetId staging = production.staging();
+        GitBranch.Entry parent = world.git.parent(commit);
+        Settings waiting = commit.tree().settings(production);
+        return changedKeys(parent, commit, staging).stream()
+                .filter(parent.tree().values(staging.toString())::containsKey)
+                .filter(key ->
+                        lastChange(parent, staging, key) <= lastChange(parent, production, key))
+                .map(waiting::get)
+                .anyMatch(value ->
+                        value.contains("-perhost")
+                                && !world.followedSettings(production).has(value));
+    }
+
+    /** The index of the last commit up to this one that changed the fleet's key, or 0. */
+    private int lastChange(GitBranch.Entry upTo, FleetId fleet, String key) {
+        return world.git.commits().subList(1, upTo.index() + 1).stream()
+                .filter(each -> world.git.changes(each, fleet, key))
+                .mapToInt(GitBranch.Entry::index)
+                .max()
+                .orElse(0);
     }
 
     private static boolean isPerHostItem(GitBranch.Entry commit, FleetId fleet, String key) {
