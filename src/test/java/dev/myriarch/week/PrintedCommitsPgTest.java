@@ -37,6 +37,16 @@ final class PrintedCommitsPgTest {
     }
 
     @Test
+    void rolloutOffersTheGitRevertOfACommitAfterARevertedAbort() {
+        run("push web-staging.queue=v1-garbles; wait 1; abort web-staging; wait 2");
+        run("git-revert v1-garbles; wait 8");
+
+        String later = run("push web-staging.retry=v2; wait 8");
+
+        assertThat(text(latestRollout(), "gitRevert.command")).contains(later);
+    }
+
+    @Test
     void rolloutPlanAndPinOfferNoGitRevertOfAFix() {
         String bad = run("push web-staging.queue=v1-drops-late; wait 5; peak; wait 4");
         assertThat(text(latestRollout(), "gitRevert.command")).contains(bad);

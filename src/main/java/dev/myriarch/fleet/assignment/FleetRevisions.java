@@ -220,7 +220,7 @@ public record FleetRevisions(
         for (int index = 0; index < entries.size(); index++) {
             Entry entry = entries.get(index);
             if (entry.byRevert() && change.isPresent()) {
-                found.add(undo(change.get(), index));
+                found.add(undo(change.get(), entry, index));
             }
             if (entry.rollout().isPresent()) {
                 change = Optional.of(entry).filter(each -> !each.byRevert());
@@ -229,13 +229,38 @@ public record FleetRevisions(
         return found;
     }
 
-    private Undo undo(Entry change, int index) {
+    /**
+     * The stopped changes after which a revision became good, the oldest first. Each counts as an
+     * undo to the good revision before it. One that Git has reverted needed no other fix.
+     */
+    List<Undo> replacedStops() {
+        List<Undo> found = new ArrayList<>();
+        Entry good = null;
+        for (int index = 0; index < entries.size(); index++) {
+            Entry entry = entries.get(index);
+            if (entry.wasGood()) {
+                good = entry;
+            } else if (entry.state() == State.STOPPED
+                    && entry.rollout().isPresent()
+                    && good != null
+                    && !good.ran(entry.revision())) {
+                Undo undo = undo(entry, good, index);
+                if (!undo.isOpen()) {
+                    boolean isReverted = undo.possibleFixes().getLast().ran(good.revision());
+                    found.add(isReverted ? new Undo(entry, good, List.of(), false) : undo);
+                }
+            }
+        }
+        return found;
+    }
+
+    private Undo undo(Entry change, Entry by, int index) {
         List<Entry> later =
                 entries.stream().skip(index + 1L).filter(each -> !each.byRevert()).toList();
         long unfinished = later.stream().takeWhile(each -> !each.wasGood()).count();
         return new Undo(
                 change,
-                entries.get(index),
+                by,
                 later.stream()
                         .limit(unfinished + 1)
                         .filter(each -> each.rollout().isPresent() || each.wasGood())

@@ -15,8 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Withholds a {@code git revert} that could restore a change that has failed or was undone in any
- * fleet. Each call reads at most one commit log, and only if a command's fleet has such a change.
+ * Withholds a {@code git revert} that could restore a change that has failed, was undone or was
+ * stopped in any fleet. Each call reads at most one commit log, and only if a command's fleet has
+ * such a change.
  *
  * @param readLog gives a log that includes these revisions
  */
@@ -67,7 +68,7 @@ public record GitRevertGuard(RevisionStore.State state, Function<Set<String>, Co
         return revert.fleets().stream().map(each -> Suspects.of(state.of(each), revisions));
     }
 
-    /** A fleet's failed and undone changes, without those that the command reverts too. */
+    /** A fleet's failed, undone and stopped changes, without those that the command reverts too. */
     private record Suspects(String fleet, List<Mark> failures, List<Undo> undos) {
         static Suspects of(FleetRevisions own, List<String> reverted) {
             return new Suspects(
@@ -76,7 +77,7 @@ public record GitRevertGuard(RevisionStore.State state, Function<Set<String>, Co
                             .filter(mark -> mark.isOpen() || isFixed(mark.end().orElseThrow()))
                             .filter(mark -> !reverted.contains(mark.revision()))
                             .toList(),
-                    own.undos().stream()
+                    Stream.concat(own.undos().stream(), own.replacedStops().stream())
                             .filter(undo -> !reverted.contains(undo.change().revision()))
                             .toList());
         }

@@ -6,6 +6,7 @@ import dev.myriarch.fleet.assignment.FleetRevisions.Entry;
 import dev.myriarch.fleet.assignment.FleetRevisions.State;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Joining;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -37,6 +38,27 @@ class FleetRevisionsTest {
     void decisionsGiveTheGoodRevisionAndTheFailure(String steps, String good, boolean failure) {
         assertThat(after(steps).good().map(Entry::revision)).hasValue(good);
         assertThat(after(steps).hasFailure()).isEqualTo(failure);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "STOPPED, ''",
+        "STOPPED FAILING, ''",
+        "STOPPED REVERT, ''",
+        "FAILING GOOD, ''",
+        "STOPPED_CATCH_UP GOOD, ''",
+        "STOPPED GIT_REVERT GOOD, r2",
+        "STOPPED GOOD GOOD, r2 r3",
+        "STOPPED FAILING GOOD, r2 r3 r4",
+        "STOPPED GOOD REVERT, r2 r3"
+    })
+    void listsAStoppedChangeWithItsPossibleFixesOnceARevisionIsGood(String steps, String expected) {
+        List<String> revisions = new ArrayList<>();
+        for (FleetRevisions.Undo stop : after(steps).replacedStops()) {
+            revisions.add(stop.change().revision());
+            stop.possibleFixes().forEach(each -> revisions.add(each.revision()));
+        }
+        assertThat(String.join(" ", revisions)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -155,6 +177,8 @@ class FleetRevisionsTest {
         return switch (step) {
             case "SETTLE" -> fleet.settled("r" + number, at);
             case "REVERT" -> fleet.reverted(id, "r1", at);
+            case "GIT_REVERT" -> fleet.withStoppedChangeUndone(at);
+            case "STOPPED_CATCH_UP" -> fleet.decided(id, "r1", at, State.STOPPED, () -> false);
             case "PARTIAL" -> fleet.decided(id, "r" + number, at, State.GOOD, () -> true);
             default -> fleet.decided(id, "r" + number, at, State.valueOf(step), () -> false);
         };
