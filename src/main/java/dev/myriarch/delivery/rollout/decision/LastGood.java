@@ -28,13 +28,23 @@ public final class LastGood {
         String good =
                 candidate
                         .latest()
-                        // What a revert replaced is the reverted change.
-                        .filter(latest ->
-                                !latest.isRevert() || !latest.target().refs().to().equals(offered))
                         .filter(latest -> hasUnprovenOffer(latest, offered, agent))
-                        .map(latest -> latest.target().refs().from())
+                        .map(latest -> rollbackTarget(latest, offered, agent))
                         .orElse(offered);
         return TargetRefMatcher.is(agent.wanted().failed(), good) ? "" : good;
+    }
+
+    /**
+     * What a revert replaces is the reverted change. So an agent that was still waiting for the
+     * revert gets the revert's configuration too, if its next one is neither of the two.
+     */
+    private static String rollbackTarget(LatestTarget latest, String offered, AgentView agent) {
+        RolloutTarget.Refs refs = latest.target().refs();
+        String next = agent.wanted().assigned().map(ConfigHash::hex).orElse("");
+        boolean isReplaced = !next.equals(offered) && !next.equals(refs.to());
+        return latest.isRevert() && (isReplaced || refs.to().equals(offered))
+                ? refs.to()
+                : refs.from();
     }
 
     private static boolean hasUnprovenOffer(LatestTarget latest, String offered, AgentView agent) {
