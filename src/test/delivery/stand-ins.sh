@@ -48,11 +48,13 @@ collector_image() {
 
 postgres_image() {
   local system=images/postgres home=${postgres_bin%/bin}
-  mkdir -p $system/etc
+  mkdir -p $system/{etc,lib}
   install -d -o 999 $system/{tmp,var/lib/postgresql,var/run/postgresql}
   cp -RL --parents /bin/sh "$postgres_bin"/{postgres,initdb,pg_isready} "$home"/lib/*.so "${home/lib/share}" /usr/share/zoneinfo/{UTC,Etc} $system
   rm -f "$system$home/lib/llvmjit.so"
-  libraries_of /bin/sh "$system$postgres_bin"/* | xargs cp -L --parents -t $system
+  # The image has no ld.so.cache, so the loader finds a library only in a default directory.
+  libraries_of /bin/sh "$system$postgres_bin"/* | xargs cp -L -t $system/lib
+  ln -s lib $system/lib64
   echo 'postgres:x:999:999::/var/lib/postgresql:/bin/sh' >$system/etc/passwd
   cat >$system/start <<'END'
 set -e
