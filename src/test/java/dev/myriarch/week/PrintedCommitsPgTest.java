@@ -153,6 +153,27 @@ final class PrintedCommitsPgTest {
     }
 
     @Test
+    void noGitRevertOfSeveralCommitsThatRestoresARevertedOne() {
+        run("push web-staging.retry=v1 pay-production.batch=v2-garbles; wait 8");
+        run("git-revert v2-garbles; push web-staging.retry=v3; wait 8");
+
+        Value plan = world.leader().get("/fleets/web-staging/revert-plan");
+
+        assertThat(text(plan, "gitRevert.text")).contains("or was undone");
+        assertThat(text(plan, "gitRevert.command")).isEmpty();
+    }
+
+    @Test
+    void gitRevertOfSeveralCommitsMayHaveACommitAndItsRevert() {
+        String first = run("push web-staging.retry=v1");
+        run("push web-staging.queue=v2; git-revert v1; push web-staging.batch=v3; wait 8");
+
+        Value plan = world.leader().get("/fleets/web-staging/revert-plan");
+
+        assertThat(text(plan, "gitRevert.command")).contains(first);
+    }
+
+    @Test
     void gitRevertIsOfferedAgainOnceGitHasDroppedTheUndoneChange() {
         run("push web.queue=v1; until web-production.queue=v1; wait 5");
         run("revert web-production; wait 4; git-revert v1; wait 12");

@@ -242,6 +242,7 @@ public record FleetRevisions(
                 good = entry;
             } else if (entry.state() == State.STOPPED
                     && entry.rollout().isPresent()
+                    && !entry.revision().isEmpty()
                     && good != null
                     && !good.ran(entry.revision())) {
                 Undo undo = undo(entry, good, index);

@@ -50,7 +50,8 @@ public record GitRevertGuard(RevisionStore.State state, Function<Set<String>, Co
     }
 
     private boolean restoresFailure(GitRevert revert, CommitLog log) {
-        return suspects(revert).anyMatch(each -> each.isRestoredBy(revert.commits(), log));
+        return revert.restoresRevertedCommit()
+                || suspects(revert).anyMatch(each -> each.isRestoredBy(revert.commits(), log));
     }
 
     private CommitLog log(Collection<GitRevert> reverts) {

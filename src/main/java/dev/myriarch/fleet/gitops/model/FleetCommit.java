@@ -12,13 +12,20 @@ import java.util.List;
  */
 public record FleetCommit(
         String sha, String subject, String author, String revision, List<String> fleets) {
+    private static final String REVERT = "Revert \"";
+
     public FleetCommit {
         fleets = List.copyOf(fleets);
     }
 
     /** Whether it has the subject that {@code git revert} writes for the other commit. */
     public boolean isNamedRevertOf(FleetCommit original) {
-        return subject.equals("Revert \"" + original.subject + '"');
+        return subject.equals(REVERT + original.subject + '"');
+    }
+
+    /** The same for any commit. */
+    boolean isNamedRevert() {
+        return subject.startsWith(REVERT);
     }
 
     public boolean hasTitle() {

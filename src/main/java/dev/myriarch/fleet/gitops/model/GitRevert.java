@@ -62,6 +62,18 @@ public record GitRevert(
         return new GitRevert(command, summary, commits, fleets, conflicts, otherEffects);
     }
 
+    /**
+     * Whether the command has a {@code git revert} among other commits, but not the commit that it
+     * reverted. That commit would return in all its fleets, and the command would not show it.
+     */
+    public boolean restoresRevertedCommit() {
+        return command.isPresent()
+                && commits.size() > 1
+                && commits.stream()
+                        .filter(FleetCommit::isNamedRevert)
+                        .anyMatch(revert -> commits.stream().noneMatch(revert::isNamedRevertOf));
+    }
+
     public List<String> sideEffects() {
         return mayRemoveMasking
                 ? Stream.concat(otherEffects.stream(), Stream.of(MAY_REMOVE_MASKING)).toList()
