@@ -8,10 +8,15 @@ import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetReason;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.decision.FleetView.Candidate;
+import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.platform.domain.ConfigHash;
+import java.util.Set;
 
 /** The configuration that an agent goes back to when the next one does it no good. */
 public final class LastGood {
+    private static final Set<RolloutStatus> RUNNING =
+            Set.of(RolloutStatus.PENDING, RolloutStatus.RUNNING, RolloutStatus.WAITING_APPROVAL);
+
     private LastGood() {}
 
     /**
@@ -19,7 +24,7 @@ public final class LastGood {
      * which the agent has not succeeded, it is that rollout's own rollback target, which each
      * rollout passes on to the next. Empty when no working configuration is known.
      */
-    public static String config(Candidate candidate) {
+    public static String config(FleetView view, Candidate candidate) {
         AgentView agent = candidate.agent();
         if (agent.wanted().restore() == AgentView.Restore.DUE) {
             return "";
@@ -28,23 +33,43 @@ public final class LastGood {
         String good =
                 candidate
                         .latest()
-                        .filter(latest -> hasUnprovenOffer(latest, offered, agent))
-                        .map(latest -> rollbackTarget(latest, offered, agent))
+                        .map(latest -> rollbackTarget(view, latest, offered, agent))
                         .orElse(offered);
         return TargetRefMatcher.is(agent.wanted().failed(), good) ? "" : good;
     }
 
     /**
-     * What a revert replaces is the reverted change. So an agent that was still waiting for the
-     * revert gets the revert's configuration too, if its next one is neither of the two.
+     * What a revert replaces is the reverted change. So an agent that a running revert has not
+     * reached gets the revert's configuration too, unless its next one is one of the two: equal
+     * references would hide the change from the analysis and from an operator's pause.
      */
-    private static String rollbackTarget(LatestTarget latest, String offered, AgentView agent) {
+    private static String rollbackTarget(
+            FleetView view, LatestTarget latest, String offered, AgentView agent) {
         RolloutTarget.Refs refs = latest.target().refs();
         String next = agent.wanted().assigned().map(ConfigHash::hex).orElse("");
-        boolean isReplaced = !next.equals(offered) && !next.equals(refs.to());
-        return latest.isRevert() && (isReplaced || refs.to().equals(offered))
-                ? refs.to()
-                : refs.from();
+        boolean missesRevert =
+                latest.target().state().startedAt().isEmpty()
+                        && !next.equals(offered)
+                        && !next.equals(refs.to())
+                        && isOfRunningRevert(view, latest);
+        if (missesRevert || (latest.isRevert() && refs.to().equals(offered))) {
+            return refs.to();
+        }
+        return hasUnprovenOffer(latest, offered, agent) ? refs.from() : offered;
+    }
+
+    /**
+     * An operator may have kept the change after a revert that has ended, and a paused revert may
+     * be faulty itself. A hotfix has run nowhere before.
+     */
+    private static boolean isOfRunningRevert(FleetView view, LatestTarget latest) {
+        return latest.isRevert()
+                && RUNNING.contains(latest.status())
+                && view.live()
+                        .map(RolloutView::rollout)
+                        .filter(live -> live.id().equals(latest.rollout()))
+                        .filter(live -> HotfixId.parse(live.change().to()).isEmpty())
+                        .isPresent();
     }
 
     private static boolean hasUnprovenOffer(LatestTarget latest, String offered, AgentView agent) {

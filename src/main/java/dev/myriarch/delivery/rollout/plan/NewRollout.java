@@ -216,7 +216,7 @@ final class NewRollout {
                                             hex(agent.wanted().desired()),
                                             hex(agent.wanted().desired()))
                                     : new Refs(
-                                            LastGood.config(candidate),
+                                            LastGood.config(view, candidate),
                                             hex(agent.wanted().assigned()));
                     case VERSION -> DistributionMoves.refs(view.goal().orElseThrow(), agent);
                     case SUPERVISOR, UPDATER, CONNECTION, SECRETS ->

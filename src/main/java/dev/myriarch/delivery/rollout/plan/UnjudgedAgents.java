@@ -72,7 +72,7 @@ final class UnjudgedAgents {
                         .isEmpty()) {
             return false;
         }
-        String good = LastGood.config(candidate);
+        String good = LastGood.config(view, candidate);
         return agent.wanted()
                 .assigned()
                 .map(ConfigHash::hex)
