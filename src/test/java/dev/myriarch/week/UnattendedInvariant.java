@@ -21,6 +21,9 @@ final class UnattendedInvariant implements Invariant {
     /** A control group must be unchanged for five minutes. */
     private static final int CONTROL_TICKS = 30;
 
+    /** An outage includes only the fleets that began to fail within three minutes of its start. */
+    private static final int ONSET_TICKS = 18;
+
     /** Until then, the server may ask whether the backend is down. */
     private static final int TICKS_TO_RECOGNIZE = 3;
 
@@ -400,7 +403,11 @@ final class UnattendedInvariant implements Invariant {
                         .filter(host -> host.fleet.hasSelfTelemetry() && world.hasOutage(host))
                         .toList();
         outageTicks = failing.isEmpty() ? 0 : outageTicks + 1;
-        failing.forEach(host -> lastOutageTick.put(host.fleet, world.ticks()));
+        for (Host host : failing) {
+            Integer last = lastOutageTick.put(host.fleet, world.ticks());
+            boolean begins = last == null || last < world.ticks() - 1;
+            exemptIf(begins && outageTicks >= ONSET_TICKS, host.fleet, "a late part of an outage");
+        }
         failing.forEach(host ->
                 exemptIf(!isRecognizable(failing), host.fleet, "an outage without evidence"));
     }
