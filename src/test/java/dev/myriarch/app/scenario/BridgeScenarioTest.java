@@ -228,7 +228,13 @@ class BridgeScenarioTest {
             awaitHeartbeats(lab, 3);
             awaitRunning(lab, "second", 3);
 
+            // This Bridge has applied nothing yet, so it accepts the offer that follows an edit.
+            cluster().patch(lab.configMap("queues"), "{\"data\": {\"relay\": \"a: 1\"}}");
+            awaitRunning(lab, "StatefulSet", "queues", "second", 4);
+            awaitHeartbeats(lab, 3);
+
             cluster().patch(lab.configMap("queues"), "{\"data\": {\"relay\": \"a: 2\"}}");
+            awaitHeartbeats(lab, 3);
             String edited = "/agents/" + agent(lab, "queues");
             lab.await(
                     "the edit is noticed",
