@@ -4,6 +4,7 @@ import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
 import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,9 +17,6 @@ import java.util.stream.Stream;
 
 /** Reads a history by commit: the state of each one, and which ones undo others. Immutable. */
 public final class CommitStates {
-    /** How {@code git revert} begins a subject. */
-    private static final String REVERT = "Revert \"";
-
     private final FleetHistory history;
 
     /** By revert, the earlier commit that it reverts. */
@@ -43,12 +41,13 @@ public final class CommitStates {
                             .map(byHash::get)
                             .or(() -> Optional.ofNullable(byRevertSubject.get(commit.subject())));
             target.ifPresent(each -> targets.put(commit, each));
-            boolean isRevert = commit.reverts().isPresent() || commit.subject().startsWith(REVERT);
+            boolean isRevert =
+                    commit.reverts().isPresent() || FleetCommit.isRevertSubject(commit.subject());
             if (isRevert && target.filter(undos::contains).isEmpty()) {
                 undos.add(commit);
             }
             byHash.put(commit.sha(), commit);
-            byRevertSubject.put(REVERT + commit.subject() + '"', commit);
+            byRevertSubject.put(FleetCommit.revertSubject(commit.subject()), commit);
         }
         revertedInGit = revertedIn(history.entries().stream());
         List<HistoryEntry> reached =

@@ -23,9 +23,6 @@ public record CommitDelta(
     static final CommitDelta UNKNOWN = new CommitDelta(List.of(), List.of(), List.of(), false);
     private static final int MAX_NAMED = 3;
 
-    /** How {@code git revert} begins a subject. */
-    private static final String REVERT = "Revert \"";
-
     /** Removes from the gains each of these commits together with its revert, if both are there. */
     CommitDelta withoutRevertedGains(List<FleetCommit> fixed) {
         List<FleetCommit> left = new ArrayList<>(gains);
@@ -56,10 +53,10 @@ public record CommitDelta(
     public List<FleetCommit> unmatchedReverts() {
         List<String> matched =
                 Stream.concat(loses.stream(), restored.stream())
-                        .map(each -> REVERT + each.subject() + '"')
+                        .map(each -> FleetCommit.revertSubject(each.subject()))
                         .toList();
         return loses.stream()
-                .filter(each -> each.subject().startsWith(REVERT))
+                .filter(FleetCommit::isNamedRevert)
                 .filter(each -> matched.stream().noneMatch(each.subject()::startsWith))
                 .toList();
     }

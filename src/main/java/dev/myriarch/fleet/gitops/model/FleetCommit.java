@@ -12,6 +12,7 @@ import java.util.List;
  */
 public record FleetCommit(
         String sha, String subject, String author, String revision, List<String> fleets) {
+    /** How {@code git revert} begins a subject. */
     private static final String REVERT = "Revert \"";
 
     public FleetCommit {
@@ -20,11 +21,20 @@ public record FleetCommit(
 
     /** Whether it has the subject that {@code git revert} writes for the other commit. */
     public boolean isNamedRevertOf(FleetCommit original) {
-        return subject.equals(REVERT + original.subject + '"');
+        return subject.equals(revertSubject(original.subject));
     }
 
     /** The same for any commit. */
-    boolean isNamedRevert() {
+    public boolean isNamedRevert() {
+        return isRevertSubject(subject);
+    }
+
+    /** The subject that {@code git revert} writes for a commit with this subject. */
+    public static String revertSubject(String subject) {
+        return REVERT + subject + '"';
+    }
+
+    public static boolean isRevertSubject(String subject) {
         return subject.startsWith(REVERT);
     }
 
