@@ -72,6 +72,11 @@ public record Observations(
          */
         UNPROVEN,
         /**
+         * It has not started, and its rollback target is the configuration of a revert that was
+         * superseded before it reached the agent.
+         */
+        MISSED_REVERT,
+        /**
          * Its rollback failed because the agent stayed offline, and its message has no other error.
          */
         STAYED_OFFLINE
@@ -107,7 +112,7 @@ public record Observations(
     /** The same for an agent that waits since {@code at}. */
     public Observations waitingSince(Instant at) {
         return fresh(before, Optional.of(at), Optional.empty())
-                .marked(isUnproven() ? mark : Mark.NONE);
+                .marked(isUnproven() || hasMissedRevert() ? mark : Mark.NONE);
     }
 
     /** The same after an attempt that was the fault of the change: the next one has to mend it. */
@@ -215,6 +220,10 @@ public record Observations(
         return mark == Mark.UNPROVEN;
     }
 
+    public boolean hasMissedRevert() {
+        return mark == Mark.MISSED_REVERT;
+    }
+
     public boolean isSuspect() {
         return mark == Mark.SUSPECT || mark == Mark.BAKED_SUSPECT;
     }
@@ -250,6 +259,8 @@ public record Observations(
         }
         if (isUnproven()) {
             entries.put("isUnproven", Value.of(true));
+        } else if (hasMissedRevert()) {
+            entries.put("missedRevert", Value.of(true));
         } else if (mark == Mark.STAYED_OFFLINE) {
             entries.put("stayedOffline", Value.of(true));
         } else if (mark != Mark.NONE) {
@@ -295,6 +306,9 @@ public record Observations(
     private static Mark mark(JsonObject stored) {
         if (stored.optionalFlag("isUnproven").orElse(false)) {
             return Mark.UNPROVEN;
+        }
+        if (stored.optionalFlag("missedRevert").orElse(false)) {
+            return Mark.MISSED_REVERT;
         }
         if (stored.optionalFlag("wasRolledBack").orElse(false)) {
             return Mark.ROLLED_BACK;

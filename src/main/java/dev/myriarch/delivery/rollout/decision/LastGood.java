@@ -8,15 +8,10 @@ import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetReason;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.decision.FleetView.Candidate;
-import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.platform.domain.ConfigHash;
-import java.util.Set;
 
 /** The configuration that an agent goes back to when the next one does it no good. */
 public final class LastGood {
-    private static final Set<RolloutStatus> RUNNING =
-            Set.of(RolloutStatus.PENDING, RolloutStatus.RUNNING, RolloutStatus.WAITING_APPROVAL);
-
     private LastGood() {}
 
     /**
@@ -29,47 +24,23 @@ public final class LastGood {
         if (agent.wanted().restore() == AgentView.Restore.DUE) {
             return "";
         }
-        String offered = agent.wanted().desired().map(ConfigHash::hex).orElse("");
-        String good =
-                candidate
-                        .latest()
-                        .map(latest -> rollbackTarget(view, latest, offered, agent))
-                        .orElse(offered);
+        String good = MissedRevert.config(view, candidate).orElseGet(() -> own(candidate));
         return TargetRefMatcher.is(agent.wanted().failed(), good) ? "" : good;
     }
 
-    /**
-     * What a revert replaces is the reverted change. So an agent that a running revert has not
-     * reached gets the revert's configuration too, unless its next one is one of the two: equal
-     * references would hide the change from the analysis and from an operator's pause.
-     */
-    private static String rollbackTarget(
-            FleetView view, LatestTarget latest, String offered, AgentView agent) {
-        RolloutTarget.Refs refs = latest.target().refs();
-        String next = agent.wanted().assigned().map(ConfigHash::hex).orElse("");
-        boolean missesRevert =
-                latest.target().state().startedAt().isEmpty()
-                        && !next.equals(offered)
-                        && !next.equals(refs.to())
-                        && isOfRunningRevert(view, latest);
-        if (missesRevert || (latest.isRevert() && refs.to().equals(offered))) {
-            return refs.to();
-        }
-        return hasUnprovenOffer(latest, offered, agent) ? refs.from() : offered;
-    }
-
-    /**
-     * An operator may have kept the change after a revert that has ended, and a paused revert may
-     * be faulty itself. A hotfix has run nowhere before.
-     */
-    private static boolean isOfRunningRevert(FleetView view, LatestTarget latest) {
-        return latest.isRevert()
-                && RUNNING.contains(latest.status())
-                && view.live()
-                        .map(RolloutView::rollout)
-                        .filter(live -> live.id().equals(latest.rollout()))
-                        .filter(live -> HotfixId.parse(live.change().to()).isEmpty())
-                        .isPresent();
+    /** The rollback target among the configurations that the agent has been offered. */
+    static String own(Candidate candidate) {
+        AgentView agent = candidate.agent();
+        String offered = agent.wanted().desired().map(ConfigHash::hex).orElse("");
+        return candidate
+                .latest()
+                .filter(latest -> !latest.target().observations().hasMissedRevert())
+                // What a revert replaced is the reverted change.
+                .filter(latest ->
+                        !latest.isRevert() || !latest.target().refs().to().equals(offered))
+                .filter(latest -> hasUnprovenOffer(latest, offered, agent))
+                .map(latest -> latest.target().refs().from())
+                .orElse(offered);
     }
 
     private static boolean hasUnprovenOffer(LatestTarget latest, String offered, AgentView agent) {

@@ -20,6 +20,7 @@ import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.decision.FleetView.Candidate;
 import dev.myriarch.delivery.rollout.decision.FleetView.Goal;
 import dev.myriarch.delivery.rollout.decision.LastGood;
+import dev.myriarch.delivery.rollout.decision.MissedRevert;
 import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
 import dev.myriarch.delivery.rollout.plan.WaveAssignment.Availability;
 import dev.myriarch.delivery.rollout.plan.WaveAssignment.Member;
@@ -226,10 +227,19 @@ final class NewRollout {
                 };
         RolloutTarget planned =
                 RolloutTarget.planned(agent.id(), wave, candidate.hostName(), refs, now);
-        Observations seen = Observations.planned(before(candidate));
         return planned.with(
                 planned.state(),
-                isUnproven(view, candidate, refs) ? seen.marked(Observations.Mark.UNPROVEN) : seen);
+                Observations.planned(before(candidate)).marked(mark(view, candidate, refs)));
+    }
+
+    private static Observations.Mark mark(FleetView view, Candidate candidate, Refs refs) {
+        if (view.kind() == RolloutKind.CONFIG
+                && MissedRevert.config(view, candidate).equals(Optional.of(refs.from()))) {
+            return Observations.Mark.MISSED_REVERT;
+        }
+        return isUnproven(view, candidate, refs)
+                ? Observations.Mark.UNPROVEN
+                : Observations.Mark.NONE;
     }
 
     /** Not in a revert, whose rollback would give the reverted change to further agents. */

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.Policies;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
@@ -14,6 +15,7 @@ import dev.myriarch.delivery.rollout.TestAgent;
 import dev.myriarch.delivery.rollout.decision.FleetView.Candidate;
 import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.platform.domain.ConfigHash;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,11 +25,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The rollback target of an agent that a revert has not reached. */
-class LastGoodTest {
+class MissedRevertTest {
     private static final ConfigHash UNDONE = TestAgent.OLD;
     private static final ConfigHash OF_REVERT = TestAgent.NEW;
     private static final ConfigHash LATER = new ConfigHash("0c");
     private static final String COMMIT = "a".repeat(40);
+    private static final TestAgent AGENT = TestAgent.number(0, RolloutLab.START);
+    private static final Observations MARKED =
+            Observations.NONE.marked(Observations.Mark.MISSED_REVERT);
 
     @ParameterizedTest
     @EnumSource(names = {"PENDING", "RUNNING", "WAITING_APPROVAL"})
@@ -56,16 +61,88 @@ class LastGoodTest {
                                 .isEqualTo(UNDONE.hex()));
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"PENDING", "RUNNING", "WAITING_APPROVAL", "PAUSED"})
+    void isPassedOnByARolloutThatHasNotEnded(RolloutStatus status) {
+        assertThat(afterLaterRollout(status, new ConfigHash("0d"))).isEqualTo(OF_REVERT.hex());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SUPERSEDED", "ABORTED", "ROLLED_BACK", "COMPLETED"})
+    void isWhatTheAgentRunsOnceThatRolloutHasEnded(RolloutStatus status) {
+        assertThat(afterLaterRollout(status, new ConfigHash("0d"))).isEqualTo(UNDONE.hex());
+    }
+
+    @Test
+    void isNotPassedOnToARolloutThatRepeatsOrEndsTheRevert() {
+        assertThat(List.of(OF_REVERT, UNDONE))
+                .allSatisfy(next ->
+                        assertThat(afterLaterRollout(RolloutStatus.RUNNING, next))
+                                .isEqualTo(UNDONE.hex()));
+    }
+
+    @Test
+    void isWhatTheAgentRunsAfterARestore() {
+        assertThat(afterRunningRevert(Optional.empty(), AgentView.Restore.MATCHES))
+                .isEqualTo(UNDONE.hex());
+    }
+
+    @Test
+    void isNoConfigurationThatTheAgentRejected() {
+        assertThat(afterRunningRevert(Optional.of(OF_REVERT), AgentView.Restore.NONE))
+                .isEqualTo(UNDONE.hex());
+    }
+
+    @Test
+    void theMarkIsStoredAndLastsUntilTheTargetStarts() {
+        Observations waiting = MARKED.waitingSince(Instant.EPOCH);
+
+        assertThat(Observations.of(waiting.toValue()).hasMissedRevert()).isTrue();
+        assertThat(waiting.started(Observations.Before.WELL).hasMissedRevert()).isFalse();
+    }
+
+    /** The agent has not started the rollout that superseded the revert either. */
+    private static String afterLaterRollout(RolloutStatus status, ConfigHash next) {
+        RolloutTarget target = planned(OF_REVERT, LATER);
+        var latest =
+                new LatestTarget(
+                        new RolloutId(new UUID(1, 1)),
+                        status,
+                        false,
+                        target.with(target.state(), MARKED),
+                        false);
+        return config(latest, Optional.empty(), AGENT.assigned(next));
+    }
+
+    private static String afterRunningRevert(
+            Optional<ConfigHash> failed, AgentView.Restore restore) {
+        var wanted =
+                new AgentView.Wanted(Optional.of(LATER), Optional.of(UNDONE), failed, "", restore);
+        return rollbackTarget(RolloutStatus.RUNNING, COMMIT, AGENT.with(wanted));
+    }
+
     private static String rollbackTarget(RolloutStatus status, String revision, ConfigHash next) {
+        return rollbackTarget(status, revision, AGENT.assigned(next));
+    }
+
+    private static String rollbackTarget(RolloutStatus status, String revision, TestAgent agent) {
         RolloutView revert =
                 to(
                         revision,
                         RolloutLab.revert(Policies.plain(RolloutKind.CONFIG).policy(), 1)
                                 .viewIn(status));
-        TestAgent agent = TestAgent.number(0, RolloutLab.START).assigned(next);
-        var refs = new RolloutTarget.Refs(UNDONE.hex(), OF_REVERT.hex());
-        RolloutTarget target = RolloutTarget.planned(agent.id(), 0, "host", refs, RolloutLab.START);
-        var latest = new LatestTarget(revert.rollout().id(), status, true, target, false);
+        var latest =
+                new LatestTarget(
+                        revert.rollout().id(), status, true, planned(UNDONE, OF_REVERT), false);
+        return config(latest, Optional.of(revert).filter(_ -> status.isLive()), agent);
+    }
+
+    private static RolloutTarget planned(ConfigHash from, ConfigHash to) {
+        var refs = new RolloutTarget.Refs(from.hex(), to.hex());
+        return RolloutTarget.planned(AGENT.id(), 0, "host", refs, RolloutLab.START);
+    }
+
+    private static String config(LatestTarget latest, Optional<RolloutView> live, TestAgent agent) {
         var candidate = new Candidate(agent.view(), "host", Map.of(), Optional.of(latest));
         return LastGood.config(
                 new FleetView(
@@ -73,7 +150,7 @@ class LastGoodTest {
                         RolloutKind.CONFIG,
                         Optional.empty(),
                         List.of(candidate),
-                        Optional.of(revert).filter(_ -> status.isLive()),
+                        live,
                         Optional.empty(),
                         new RolloutId(new UUID(2, 2))),
                 candidate);
