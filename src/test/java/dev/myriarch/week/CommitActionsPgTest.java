@@ -177,6 +177,22 @@ final class CommitActionsPgTest {
     }
 
     @Test
+    void reasonWhyAPinStaysNamesARolledBackFixWhileGitHasIt() {
+        run("push pay-staging.batch=v1; wait 6; undo v1; wait 6");
+
+        run("commit pay-staging.batch=; push pay-staging.retry=v2; rollback pay-staging; wait 3");
+
+        assertThat(myrctl(0, "status pay-staging"))
+                .contains("the pin stays because the rollout of a fix was rolled back");
+
+        run(
+                "push pay-staging.batch=v1 pay-staging.retry=; wait 3; push pay-staging.queue=v3; wait 3");
+
+        assertThat(myrctl(0, "status pay-staging"))
+                .contains("the pin stays because Git may still have a setting");
+    }
+
+    @Test
     void reasonWhyAPinStaysFollowsAnAttributeWithinAMinute() {
         Host host = world.hosts(FleetId.of("pay-staging")).getFirst();
         host.describe("queue", "v2");

@@ -276,11 +276,10 @@ public final class FleetRenderer {
         }
         for (FleetRevisions.Entry fix : history.of(membersOf).fixesOf(pin)) {
             boolean isReverted = fix.rollout().isEmpty();
-            Predicate<FleetSource> isUnchanged =
-                    source -> isRolledBack(fix) && rendersSame(source, next.get(), membersOf);
-            history.pinned(pin.reverted(), fix.revision(), fix.declaredAs())
-                    .filter(source -> isReverted || isUnchanged.test(source))
-                    .ifPresent(withheld::add);
+            if (isReverted || isUnchangedAfterRollback(fix, pin, history, next.get(), membersOf)) {
+                history.pinned(pin.reverted(), fix.revision(), fix.declaredAs())
+                        .ifPresent(withheld::add);
+            }
         }
         BooleanSupplier awaitsPromotion =
                 () -> pin.holds() && isWithdrawn.test(pin.fleet(), pin.reverted().revision());
@@ -306,6 +305,19 @@ public final class FleetRenderer {
                         awaitsPromotion.getAsBoolean()
                                 ? compareAll(good.get(), next.get(), membersOf)
                                 : new Verdict.Ends());
+    }
+
+    /** Whether the rollout of this fix was rolled back, and {@code next} still renders the same. */
+    public boolean isUnchangedAfterRollback(
+            FleetRevisions.Entry fix,
+            Pin pin,
+            AssignmentHistory history,
+            FleetSource next,
+            String membersOf) {
+        return isRolledBack(fix)
+                && history.pinned(pin.reverted(), fix.revision(), fix.declaredAs())
+                        .filter(source -> rendersSame(source, next, membersOf))
+                        .isPresent();
     }
 
     /**

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  */
 public final class RepairedUndos {
     private static final String UNKNOWN_COMMITS = "the server does not know the commits exactly";
+    private static final String ROLLED_BACK_FIX = "the rollout of a fix was rolled back";
 
     /** The inputs lack what is costly to compare, such as the attributes of agents. */
     private static final Duration MAX_AGE = Duration.ofSeconds(30);
@@ -130,7 +131,13 @@ public final class RepairedUndos {
                 "Git may still have a setting of %s"
                         .formatted(CommitDelta.titles(List.of(undone.get())));
         if (others.isEmpty()) {
-            return Optional.of(remains);
+            boolean keepsFix =
+                    own.fixesOf(pin).stream()
+                            .anyMatch(fix ->
+                                    context.renderer()
+                                            .isUnchangedAfterRollback(
+                                                    fix, pin, history, next.get(), fleet.name()));
+            return Optional.of(keepsFix ? ROLLED_BACK_FIX : remains);
         }
         if (!PinPlanner.areOnlyLaterCommits(others, pin, commits.of(reverted), own)
                 || !own.revertedBefore(pin).isEmpty()) {
@@ -139,7 +146,7 @@ public final class RepairedUndos {
                             .formatted(CommitDelta.titles(others)));
         }
         if (own.fixesOf(pin).stream().anyMatch(context.renderer()::isRolledBack)) {
-            return Optional.of("the rollout of a fix was rolled back");
+            return Optional.of(ROLLED_BACK_FIX);
         }
         boolean isFixed =
                 pins.isFixed(undone.get(), commits, history, next.get(), () -> false)
