@@ -123,6 +123,10 @@ final class UnattendedInvariant implements Invariant {
                         fleet,
                         "a replaced override of staging that a waiting per-host value may copy");
                 exemptFleetIf(
+                        fleet.isProduction() && mayCopyUndoneValue(commit, fleet),
+                        fleet,
+                        "a per-host value that may copy one that staging has undone");
+                exemptFleetIf(
                         fleet.isProduction() && editsWaitingMask(commit, fleet),
                         fleet,
                         "a second edit of a mask before the promotion of the first");
@@ -299,6 +303,31 @@ final class UnattendedInvariant implements Invariant {
                 .anyMatch(value ->
                         value.contains("-perhost")
                                 && !world.followedSettings(production).has(value));
+    }
+
+    /** The same for a later per-host value, if staging has returned to an earlier value since. */
+    private boolean mayCopyUndoneValue(GitBranch.Entry commit, FleetId production) {
+        FleetId staging = production.staging();
+        return commit.tree().hasUpstream(production)
+                && changedKeys(world.git.parent(commit), commit, production).stream()
+                        .filter(key ->
+                                commit.tree().settings(production).get(key).contains("-perhost"))
+                        .filter(key -> !world.git.changes(commit, staging, key))
+                        .anyMatch(key ->
+                                world.git.commits().subList(1, commit.index()).stream()
+                                        .filter(each -> !world.git.changes(each, production, key))
+                                        .anyMatch(each -> isUndone(each, commit, staging, key)));
+    }
+
+    /** Whether the edit set the key, and a commit before {@code end} restored an earlier value. */
+    private boolean isUndone(GitBranch.Entry edit, GitBranch.Entry end, FleetId fleet, String key) {
+        return world.git.changes(edit, fleet, key)
+                && sets(edit, fleet, key)
+                && !end.tree().settings(fleet).get(key).equals(edit.tree().settings(fleet).get(key))
+                && world.git.commits().subList(edit.index() + 1, end.index()).stream()
+                        .filter(each -> world.git.changes(each, fleet, key))
+                        .map(each -> each.tree().settings(fleet).get(key))
+                        .anyMatch(value -> hadBefore(edit, fleet, key, value));
     }
 
     /** The index of the last commit up to this one that changed the fleet's key, or 0. */
