@@ -35,6 +35,7 @@ public final class ServerRunner {
      */
     public static int run(
             Duration timeout, Function<Consumer<String>, ? extends AutoCloseable> start) {
+        SchedulerWatchdog.start();
         CountDownLatch stopped = new CountDownLatch(1);
         CountDownLatch stop = stopOnSignal(stopped, timeout.plus(ShutdownBudget.FOR_CLEANUP));
         List<String> failures = new CopyOnWriteArrayList<>();
