@@ -122,11 +122,14 @@ class GitopsPrRolloutPgTest {
         lab.act(OperatorAction.ABORT);
         Await.until("a try", Duration.ofSeconds(30), () -> forge.calls().size() > calls);
         forge.answer(Optional.empty());
-        lab.clock().advance(Duration.ofMinutes(2));
         Await.until(
                 "the request is closed",
                 Duration.ofSeconds(30),
-                () -> forge.requests().getFirst().state().equals("closed"));
+                () -> {
+                    // Repeatedly: the backoff starts only when the server has read the response.
+                    later();
+                    return forge.requests().getFirst().state().equals("closed");
+                });
     }
 
     @Test
