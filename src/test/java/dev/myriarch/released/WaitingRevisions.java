@@ -7,6 +7,7 @@ import dev.myriarch.testing.ApiClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -134,8 +135,19 @@ record WaitingRevisions(ServerProcess server, PollingHosts hosts) {
                 .isEmpty();
     }
 
+    /**
+     * A paused soak has no end. After a start, the server first returns the stored stage, and may
+     * then pause the soak until the upstream hosts have reported.
+     */
     private Instant soakEnd(String fleet) {
-        return Instant.parse(ApiClient.text(waiting(fleet).getLast(), "expectedAt"));
+        List<String> ends = new ArrayList<>();
+        hosts.await(
+                () -> "the soak for %s has an end: %s".formatted(fleet, stages(fleet)),
+                () -> {
+                    ends.add(ApiClient.text(waiting(fleet).getLast(), "expectedAt"));
+                    return !ends.getLast().isEmpty();
+                });
+        return Instant.parse(ends.getLast());
     }
 
     /** The state and the reason of each waiting revision. */
