@@ -84,6 +84,6 @@ final class SchedulerWatchdog {
     private static void logDeadlock() {
         LOG.log(
                 Level.WARNING,
-                "no virtual thread ran for several seconds, so the server added carrier threads until they ran again");
+                "a virtual thread waited several seconds while the process used little CPU, so the server added carrier threads until it ran; the cause is a deadlock or a lack of CPU");
     }
 }
