@@ -151,6 +151,9 @@ export async function examine(page, name, rules = ALL_RULES) {
  * @param {string[]} rules
  */
 async function check(page, name, rules) {
+  // On a scrolled page, axe reports a control that is partly under the sticky header as too small.
+  const position = await page.evaluate(() => ({ left: window.scrollX, top: window.scrollY }));
+  await page.evaluate(() => window.scrollTo(0, 0));
   const overflow = await page.evaluate(
     () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
   );
@@ -173,5 +176,6 @@ async function check(page, name, rules) {
     mkdirSync(settings.screenshots, { recursive: true });
     await page.screenshot({ path: join(settings.screenshots, `${name}.png`), fullPage: true });
   }
+  await page.evaluate((previous) => window.scrollTo(previous), position);
   console.log(`  ${name}`);
 }

@@ -91,7 +91,6 @@ async function search() {
 async function actOnSelection(gateways) {
   await page.goto(`${settings.baseUrl}/agents`);
   for (const host of gateways) await page.getByLabel(`Select ${host}`, { exact: true }).check();
-  await page.evaluate(() => window.scrollTo(0, 0));
   await examineAll('selection');
   assert.equal(await button('Delete…').getAttribute('title'), 'Every selected agent is online');
   await button('Restart…').click();

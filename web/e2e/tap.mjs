@@ -19,7 +19,6 @@ const button = (name) => page.getByRole('button', { name });
 
 async function startByKeyboard() {
   await button(/^receiver file_log\/app/).press('Enter');
-  await page.evaluate(() => window.scrollTo(0, 0)); // or the sticky header can cover a link
   await examine(page, 'tap-graph');
   const open = page
     .getByRole('region', { name: 'Selected component' })
@@ -58,7 +57,6 @@ async function sample() {
       .evaluate((list) => list.getBoundingClientRect().right <= 390),
   );
   await page.keyboard.press('Escape');
-  await page.evaluate(() => window.scrollTo(0, 0));
   await examine(page, 'tap-list');
   await page.setViewportSize(DESKTOP);
 }
