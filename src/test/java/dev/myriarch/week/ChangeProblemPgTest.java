@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a status says about a stopped change: the problem, its suspect, and the first answer. */
 final class ChangeProblemPgTest {
@@ -280,11 +282,39 @@ final class ChangeProblemPgTest {
         assertThat(status("pay-staging"))
                 .contains(
                         "an operator undid \"pay-staging.queue=v1\" (",
+                        "Git still has the change",
                         "the fleet is pinned: it gets no new configuration")
                 .doesNotContain("reverted the fleet", "reason of the revert");
 
         run("git-revert v1; wait 3");
         assertThat(text(next("pay-staging"), "problem.key")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "undo v1; wait 6; push pay-staging.batch= pay-staging.retry=v2; rollback pay-staging",
+                "undo v1; wait 6; push pay-staging.retry=v2",
+                "push pay-staging.batch=v2; wait 6; undo v1"
+            })
+    void statusDoesNotSayThatGitHasAnUndoneChangeAfterALaterCommit(String steps) {
+        run("push pay-staging.batch=v1; wait 6; " + steps + "; wait 3");
+
+        assertStagingSaysOnlyThatItIsPinned();
+    }
+
+    @Test
+    void statusDoesNotSayThatGitHasAnUndoneChangeAfterALaterCommitOfTheSamePush() {
+        run("commit pay-staging.batch=v1; push pay-staging.retry=v2; wait 6; undo v1; wait 3");
+
+        assertStagingSaysOnlyThatItIsPinned();
+    }
+
+    private void assertStagingSaysOnlyThatItIsPinned() {
+        assertThat(text(next("pay-staging"), "problem.title"))
+                .isEqualTo(
+                        "\"pay-staging.batch=v1\" is undone in fleet pay-staging, which is still pinned");
+        assertThat(status("pay-staging")).doesNotContain("Git still has the change");
     }
 
     @Test

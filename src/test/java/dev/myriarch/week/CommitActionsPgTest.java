@@ -456,7 +456,7 @@ final class CommitActionsPgTest {
         assertThat(first.commit()).startsWith(bad);
         assertThat(first.kind()).isEqualTo(kind);
         assertThat(myrctl(0, "status pay-staging"))
-                .contains("is undone in fleet pay-staging, but not in Git\n  Commit: ")
+                .contains("is undone in fleet pay-staging, which is still pinned\n  Commit: ")
                 .contains(
                         kind.equals("fix")
                                 ? "by hand, keeping the later commits; if it added masking"

@@ -257,6 +257,17 @@ public final class CommitStates {
                 .toList();
     }
 
+    /** Whether no commit has changed the fleet after it. */
+    public boolean isLatest(OwnCommit commit) {
+        return isLatest(history, commit);
+    }
+
+    static boolean isLatest(FleetHistory history, OwnCommit commit) {
+        return history.at(history.lastIndex(each -> !each.isHotfix()))
+                .filter(each -> of(each).getFirst().equals(commit))
+                .isPresent();
+    }
+
     /**
      * Whether it reverts a change. The revert of a revert applies the change again, and is no undo.
      */

@@ -119,29 +119,29 @@ final class FleetReasons {
     static HistoryReason pinned(Pin pin, FleetHistory history, int index, FleetFacts facts) {
         int first = history.indexOf(pin.revision(), Instant.MAX, facts.syncs()) + 1;
         int last = history.indexOf(pin.reverted().revision(), Instant.MAX, facts.syncs());
-        // A later commit may have undone this entry, or be a fix that the server cannot recognize.
-        String git =
+        Optional<String> undone = UndoReason.commitIn(pin.request().reason());
+        Optional<HistoryEntry.OwnCommit> commit =
+                undone.flatMap(prefix ->
+                        history.entries().stream()
+                                .flatMap(each -> each.commits().stream())
+                                .filter(each -> each.sha().startsWith(prefix))
+                                .findFirst());
+        // Any later commit may have removed the change, also one that the undo took back with it.
+        boolean isLatest =
                 history.after(last).isEmpty()
-                        ? "Git still has the change"
-                        : "no later commit has ended the pin";
+                        && commit.map(each -> CommitStates.isLatest(history, each)).orElse(true);
+        String git = isLatest ? "Git still has the change" : "no later commit has ended the pin";
         String warning =
                 facts.whyPinned().map(why -> "; the pin stays because " + why).orElse("")
                         + unenforcedWarning(facts);
-        Optional<String> undone = UndoReason.commitIn(pin.request().reason());
-        String action =
-                undone.map(prefix ->
-                                "undid "
-                                        + history.entries().stream()
-                                                .flatMap(each -> each.commits().stream())
-                                                .filter(each -> each.sha().startsWith(prefix))
-                                                .findFirst()
-                                                .map(HistoryEntry.OwnCommit::title)
-                                                .orElse(ShortRevision.compact(prefix)))
-                        .orElse("undid the change");
+        String change =
+                commit.map(HistoryEntry.OwnCommit::title)
+                        .or(() -> undone.map(ShortRevision::compact))
+                        .orElse("the change");
         HistoryReason reason =
                 index <= last
                         ? Code.REVERTED.because(
-                                "an operator %s, and %s%s".formatted(action, git, warning))
+                                "an operator undid %s, and %s%s".formatted(change, git, warning))
                         : Code.PINNED.because("the fleet is pinned after an undo" + warning);
         List<HistoryAction> partialUndos =
                 first == last || last - first >= MAX_PARTIAL_UNDOS

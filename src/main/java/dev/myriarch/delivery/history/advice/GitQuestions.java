@@ -71,10 +71,6 @@ final class GitQuestions {
                         inGit.stream().filter(each -> each.sha().startsWith(prefix)).findFirst());
         boolean isGone = inGit.isEmpty() || (chosen.isEmpty() && undone.isPresent());
         List<OwnCommit> suspects = isGone ? List.of() : chosen.map(List::of).orElse(inGit);
-        String title =
-                isGone
-                        ? "fleet %2$s is still pinned after an undo"
-                        : "%s is undone in fleet %s, but not in Git";
         List<NextAnswer> answers = new ArrayList<>();
         ofPinnedFix(at).ifPresent(answers::add);
         awaitFix(at, "wait for its promotion; if the pin is still there then, unpin")
@@ -90,9 +86,19 @@ final class GitQuestions {
                     .forEach(each -> answers.add(each.onlyIf(unfixed + each.when())));
         }
         return NextStep.of(
-                at.problem(title, false, suspects),
+                at.problem(titleOfPin(commits, suspects), false, suspects),
                 answers,
                 _ -> !mayBeFixed && suspects.size() == 1);
+    }
+
+    /** Any later commit of the fleet may have removed the change from Git, whatever its subject. */
+    private static String titleOfPin(CommitStates commits, List<OwnCommit> suspects) {
+        if (suspects.isEmpty()) {
+            return "fleet %2$s is still pinned after an undo";
+        }
+        return commits.isLatest(suspects.getFirst())
+                ? "%s is undone in fleet %s, but not in Git"
+                : "%s is undone in fleet %s, which is still pinned";
     }
 
     /** How the fleet gets the later commits that its pin holds; empty if there are none. */
