@@ -54,7 +54,7 @@ class TutorialScenarioTest {
     }
 
     @Test
-    void everyCommandPrintsWhatThePageShows() throws IOException {
+    void everyCommandPrintsWhatThePageShows() throws IOException, InterruptedException {
         String page = Files.readString(Path.of("docs/tutorial.md"));
         for (MatchResult block : BLOCK.matcher(page).results().toList()) {
             switch (block.group(1)) {
@@ -76,12 +76,14 @@ class TutorialScenarioTest {
         return Pattern.compile("(?m)^" + marker).splitAsStream(block).skip(1).toList();
     }
 
-    private void run(String command, List<String> expected) throws IOException {
+    private void run(String command, List<String> expected)
+            throws IOException, InterruptedException {
         List<String> words = List.of(command.replace(DIRECTORY, directory()).split(" ", -1));
         List<String> arguments = words.subList(1, words.size());
         switch (words.getFirst()) {
             case "cp" -> copy(arguments);
             case "export" -> arguments.forEach(this::export);
+            case "sleep" -> Thread.sleep(Duration.ofSeconds(Long.parseLong(arguments.getFirst())));
             case "scripts/dev" -> start(arguments, expected);
             case "scripts/myrctl" -> myrctl(arguments, expected);
             default -> throw new AssertionError("cannot follow the command " + command);
