@@ -1,7 +1,7 @@
 # The first commit of GitRecorder. It stores each document in a file named after the object, because a hotfix takes whole files.
 apiVersion: myriarch.dev/v1alpha1
 kind: RolloutPolicy
-metadata: {name: default}
+metadata: {name: quick}
 spec:
   healthWait: 1s
   waves: [{name: all, percent: 100}]
@@ -81,6 +81,7 @@ spec:
   selector: {matchAttributes: {site.type: shops}}
   blueprint: base
   parameters: {size: 100, timeout: 5s}
+  rollout: {configPolicy: quick}
 ---
 apiVersion: myriarch.dev/v1alpha1
 kind: Fleet
@@ -89,6 +90,7 @@ spec:
   selector: {matchAttributes: {site.type: offices}}
   blueprint: base
   parameters: {size: 100, timeout: 5s}
+  rollout: {configPolicy: quick}
 ---
 apiVersion: myriarch.dev/v1alpha1
 kind: Fleet
@@ -97,6 +99,7 @@ spec:
   selector: {matchAttributes: {site.type: stores}}
   blueprint: base
   parameters: {size: 100, timeout: 5s}
+  rollout: {configPolicy: quick}
 ---
 apiVersion: myriarch.dev/v1alpha1
 kind: Fleet
@@ -105,6 +108,7 @@ spec:
   selector: {matchAttributes: {site.type: lab}}
   blueprint: base
   parameters: {size: 100, timeout: 5s}
+  rollout: {configPolicy: quick}
 ---
 apiVersion: myriarch.dev/v1alpha1
 kind: Fleet
@@ -113,6 +117,7 @@ spec:
   selector: {matchAttributes: {site.type: qa}}
   blueprint: base
   parameters: {size: 100, timeout: 5s}
+  rollout: {configPolicy: quick}
 ---
 apiVersion: myriarch.dev/v1alpha1
 kind: Fleet
@@ -148,6 +153,7 @@ spec:
   selector: {matchAttributes: {site.type: payments}}
   blueprint: masked
   parameters: {size: 100, timeout: 5s}
+  rollout: {configPolicy: quick}
 ---
 apiVersion: myriarch.dev/v1alpha1
 kind: Fleet
@@ -164,6 +170,7 @@ metadata: {name: web-staging}
 spec:
   selector: {matchAttributes: {site.type: web-staging}}
   blueprint: web
+  rollout: {configPolicy: quick}
 ---
 apiVersion: myriarch.dev/v1alpha1
 kind: Fleet
@@ -171,7 +178,7 @@ metadata: {name: web-production}
 spec:
   selector: {matchAttributes: {site.type: web-production}}
   blueprint: web
-  rollout: {after: {fleets: [web-staging], soak: 2h}}
+  rollout: {configPolicy: quick, after: {fleets: [web-staging], soak: 2h}}
 ---
 apiVersion: myriarch.dev/v1alpha1
 kind: Fleet
@@ -179,6 +186,7 @@ metadata: {name: tills-staging}
 spec:
   selector: {matchAttributes: {site.type: tills-staging}}
   blueprint: tills
+  rollout: {configPolicy: quick}
 ---
 apiVersion: myriarch.dev/v1alpha1
 kind: Fleet
@@ -186,7 +194,42 @@ metadata: {name: tills-production}
 spec:
   selector: {matchAttributes: {site.type: tills-production}}
   blueprint: tills
-  rollout: {after: {fleets: [tills-staging], soak: 2h}}
+  rollout: {configPolicy: quick, after: {fleets: [tills-staging], soak: 2h}}
+---
+apiVersion: myriarch.dev/v1alpha1
+kind: Blueprint
+metadata: {name: depot}
+spec:
+  extends: base
+---
+apiVersion: myriarch.dev/v1alpha1
+kind: Blueprint
+metadata: {name: checkout}
+spec:
+  extends: depot
+---
+apiVersion: myriarch.dev/v1alpha1
+kind: Fleet
+metadata: {name: depots}
+spec:
+  selector: {matchAttributes: {site.type: depots}}
+  blueprint: depot
+---
+apiVersion: myriarch.dev/v1alpha1
+kind: Fleet
+metadata: {name: checkout-staging}
+spec:
+  selector: {matchAttributes: {site.type: checkout-staging}}
+  blueprint: checkout
+  rollout: {configPolicy: quick}
+---
+apiVersion: myriarch.dev/v1alpha1
+kind: Fleet
+metadata: {name: checkout-production}
+spec:
+  selector: {matchAttributes: {site.type: checkout-production}}
+  blueprint: checkout
+  rollout: {configPolicy: quick, after: {fleets: [checkout-staging], soak: 2h}}
 ---
 apiVersion: myriarch.dev/v1alpha1
 kind: SampleAgent

@@ -3,21 +3,35 @@ package dev.myriarch.released;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Map;
 
 /**
- * The differences from a release that are accepted. In the file, each paragraph is a reason in
- * {@code #} lines, followed by the lines of the comparison that it explains.
+ * The differences from a release that are accepted. In the file, each paragraph is a reason in a
+ * {@code #} line, followed by the lines of the comparison that it explains. For an interface or a
+ * result of the latest release, the reason is the bold title of an upgrade step in the changelog.
+ *
+ * @param reasons by line of the comparison
  */
-record AcceptedBreaks(List<String> breaks) {
-    private static final Pattern FORMER_VALUE =
-            Pattern.compile("(?:: the value|: (?:operationId|permission) is .*, was) (\\S+)");
+record AcceptedBreaks(Map<String, String> reasons) {
+    static AcceptedBreaks ofInterfaces() {
+        return ofLatest("accepted-breaks.txt");
+    }
 
-    /** Names that a later release uses for something else. */
-    static AcceptedBreaks ofInterfaces(Release release) {
-        return read(release.directory().resolve("accepted-breaks.txt"));
+    static AcceptedBreaks ofCharts() {
+        return ofLatest("changed-chart-values.txt");
+    }
+
+    /** Results of requests, searches and commands. */
+    static AcceptedBreaks ofResults() {
+        return ofLatest("changed-results.txt");
+    }
+
+    /** The same for {@link ServerRecording#responses()}, which every release keeps. */
+    static AcceptedBreaks ofResponses(ServerRecording recording) {
+        Path file = recording.directory().resolve("changed-results.txt");
+        return file.startsWith(Release.latest().directory()) ? withSteps(file) : read(file);
     }
 
     /** Values that a migration converts or moves. */
@@ -25,19 +39,12 @@ record AcceptedBreaks(List<String> breaks) {
         return read(release.directory().resolve("converted-data.txt"));
     }
 
-    /** Defaults of the charts that a later release changed. */
-    static AcceptedBreaks ofCharts(Release release) {
-        return read(release.directory().resolve("changed-chart-values.txt"));
+    private static AcceptedBreaks ofLatest(String file) {
+        return withSteps(Release.latest().directory().resolve(file));
     }
 
-    /** Results of requests, searches and commands that a later release changed. */
-    static AcceptedBreaks ofResults(Release release) {
-        return read(release.directory().resolve("changed-results.txt"));
-    }
-
-    /** The same for {@link ServerRecording#responses()}. */
-    static AcceptedBreaks ofResponses(ServerRecording recording) {
-        return read(recording.directory().resolve("changed-results.txt"));
+    private static AcceptedBreaks withSteps(Path file) {
+        return read(file).requireSteps(Release.read(Path.of("CHANGELOG.md")));
     }
 
     private static AcceptedBreaks read(Path file) {
@@ -45,41 +52,41 @@ record AcceptedBreaks(List<String> breaks) {
     }
 
     static AcceptedBreaks parse(String text) {
-        List<String> breaks = new ArrayList<>();
-        boolean hasReason = false;
+        Map<String, String> reasons = new LinkedHashMap<>();
+        String reason = "";
         for (String line : text.lines().toList()) {
             if (line.isBlank() || line.startsWith("#")) {
-                hasReason = !line.isBlank();
-            } else if (hasReason) {
-                breaks.add(line);
-            } else {
+                reason = line.replaceFirst("^#", "").strip();
+            } else if (reason.isEmpty()) {
                 throw new IllegalArgumentException("no reason is given for: " + line);
+            } else {
+                reasons.put(line, reason);
             }
         }
-        return new AcceptedBreaks(breaks);
+        return new AcceptedBreaks(reasons);
     }
 
-    /** The breaks whose former name or value the upgrade notes do not mention in backticks. */
-    List<String> missingFrom(String upgradeNotes) {
-        return breaks.stream()
-                .filter(line -> !upgradeNotes.contains("`" + formerName(line) + "`"))
-                .filter(line -> !upgradeNotes.contains("." + formerName(line) + "`"))
-                .toList();
-    }
-
-    private static String formerName(String line) {
-        Matcher value = FORMER_VALUE.matcher(line);
-        if (value.find()) {
-            return value.group(1);
+    /** Fails unless each reason is the title of an upgrade step. */
+    AcceptedBreaks requireSteps(String changelog) {
+        for (String reason : reasons.values()) {
+            String step = "- **" + reason + "**";
+            if (changelog.lines().noneMatch(line -> line.startsWith(step))) {
+                throw new AssertionError(
+                        "CHANGELOG.md has no upgrade step that begins with " + step);
+            }
         }
-        return line.replaceFirst(": .*", "").replaceFirst(".*[ .]", "");
+        return this;
+    }
+
+    List<String> breaks() {
+        return List.copyOf(reasons.keySet());
     }
 
     /** The breaks that are not accepted, and the accepted ones that do not occur. */
     List<String> problems(List<String> found) {
         List<String> problems = new ArrayList<>(found);
-        problems.removeAll(breaks);
-        breaks.stream()
+        problems.removeAll(reasons.keySet());
+        reasons.keySet().stream()
                 .filter(accepted -> !found.contains(accepted))
                 .forEach(unused -> problems.add("accepted, but does not occur: " + unused));
         return problems;

@@ -1,5 +1,6 @@
 package dev.myriarch.released;
 
+import static dev.myriarch.released.SchemaDocument.isDeprecated;
 import static dev.myriarch.released.SchemaDocument.list;
 import static dev.myriarch.released.SchemaDocument.map;
 
@@ -16,7 +17,7 @@ record ApiExtractor(SchemaDocument contract, Snapshot snapshot) {
                 .forEach((path, methods) ->
                         map(methods)
                                 .forEach((method, operation) -> {
-                                    if (METHODS.contains(method)) {
+                                    if (METHODS.contains(method) && !isDeprecated(operation)) {
                                         String verb = method.toUpperCase(Locale.ROOT);
                                         addOperation("api " + verb + " " + path, map(operation));
                                     }
@@ -31,6 +32,9 @@ record ApiExtractor(SchemaDocument contract, Snapshot snapshot) {
                         "permission", String.valueOf(operation.get("x-permission"))));
         for (Object node : list(operation.get("parameters"))) {
             Map<String, Object> parameter = contract.resolve(node);
+            if (isDeprecated(parameter)) {
+                continue;
+            }
             contract.add(
                     snapshot,
                     name + " " + parameter.get("in") + " " + parameter.get("name"),

@@ -32,8 +32,12 @@ record CommandExtractor(Snapshot snapshot) {
     }
 
     private void addCommand(String name, CommandSpec command) {
+        if (command.usageMessage().hidden()) {
+            return;
+        }
         snapshot.add(name);
-        for (OptionSpec option : command.options()) {
+        for (OptionSpec option :
+                command.options().stream().filter(each -> !each.hidden()).toList()) {
             for (String flag : option.names()) {
                 snapshot.add(name + " " + flag, attributes(option));
                 if (option.negatable()) {
@@ -43,31 +47,16 @@ record CommandExtractor(Snapshot snapshot) {
                 }
             }
         }
-        command.positionalParameters()
+        command.positionalParameters().stream()
+                .filter(argument -> !argument.hidden())
                 .forEach(argument ->
                         snapshot.add(
                                 name + " argument " + argument.index().min(),
                                 attributes(argument)));
-        if (name.matches("command myrctl \\S+")) {
-            addActionsAsArguments(name, command);
-        }
         addDeclaredExitCodes(name, command.usageMessage());
         command.subcommands()
                 .forEach((word, subcommand) ->
                         addCommand(name + " " + word, subcommand.getCommandSpec()));
-    }
-
-    /** A release may have declared an action as argument 0, and the action's arguments after it. */
-    private void addActionsAsArguments(String name, CommandSpec command) {
-        for (CommandLine action : command.subcommands().values()) {
-            for (int index = 0;
-                    index <= action.getCommandSpec().positionalParameters().size();
-                    index++) {
-                Map<String, String> attributes = Direction.INPUT.attributes(index == 0);
-                attributes.put("type", "text");
-                snapshot.add(name + " argument " + index, attributes);
-            }
-        }
     }
 
     private void addDeclaredExitCodes(String name, UsageMessageSpec usage) {

@@ -27,11 +27,7 @@ record GitRecorder(Release release, Build build, Path work) {
         ServerRecording recording = ServerRecording.ofGit(release);
         try (TestDatabase database = TestDatabase.createEmpty()) {
             Path settings =
-                    ServerFiles.write(
-                            Files.createDirectories(work),
-                            "",
-                            Build.dsn(database),
-                            release.snapshot());
+                    ServerFiles.write(Files.createDirectories(work), "", Build.dsn(database));
             Files.writeString(
                     settings,
                     ServerFiles.FAST_ROLLOUTS + Replay.SETTINGS + ALLOW_LOCAL_GIT,
@@ -56,7 +52,7 @@ record GitRecorder(Release release, Build build, Path work) {
         replay.open(session -> {
             Files.writeString(
                     replay.recording().responses(),
-                    ReplayResult.text(session.send(ReplayInputs.of(release, INPUTS))));
+                    ReplayResult.text(session.send(ReplayInputs.read(INPUTS))));
             session.actions().awaitEffectsOfCommands();
         });
         replay.open(session ->
@@ -78,6 +74,8 @@ record GitRecorder(Release release, Build build, Path work) {
                     ApiClient.text(object, "kind").equals("SampleAgent") ? "samples/agents/" : "";
             git.write(directory + ApiClient.text(object, "metadata.name"), document);
         }
+        Path clone = work.resolve(ServerProcess.REPOSITORY);
+        PastedEntries.paste(arguments -> build.myrctl(clone, Map.of(), arguments));
         String _ = git.commit("Add the fleets");
         Map<String, PollingAgent> agents = new TreeMap<>();
         Map<String, String> values = new HashMap<>();

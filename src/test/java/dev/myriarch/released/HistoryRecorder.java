@@ -24,7 +24,7 @@ record HistoryRecorder(Release release, Build build, Path work) {
         copy("history-objects.yaml", ServerProcess.OBJECTS);
         copy("history-production.yaml", FailureAndHotfix.PRODUCTION_FILE);
         try (TestDatabase database = TestDatabase.createEmpty()) {
-            Path settings = ServerFiles.write(work, "", Build.dsn(database), release.snapshot());
+            Path settings = ServerFiles.write(work, "", Build.dsn(database));
             Files.writeString(settings, ServerFiles.FAST_ROLLOUTS, StandardOpenOption.APPEND);
             try (ServerProcess server = ServerProcess.start(build, work, database)) {
                 server.awaitReady();

@@ -33,13 +33,9 @@ record InstallationRecorder(Release release, Build build, Path work) {
                     init --url https://localhost:%1$d --listen 127.0.0.1:%1$d --metrics-port %2$d --private-ca
                     --dsn-file dsn --gateway-token-file gateway-token --repo %3$s --allow-cidr 127.0.0.1/32
                     --git-username myriarch --git-token-file git-token --git-ca-file git-ca.pem --dir etc
+                    --skip-release-check
                     """
                             .formatted(ListenPorts.next(), ListenPorts.next(), git.url());
-            // A release with this option would call GitHub.
-            String skip = "--skip-release-check";
-            if (build.run(work, ServerProcess.MAIN, "init", "--help").toString().contains(skip)) {
-                arguments += skip;
-            }
             List<String> _ =
                     build.run(work, ServerProcess.MAIN, arguments.strip().split("\\s", -1));
         }

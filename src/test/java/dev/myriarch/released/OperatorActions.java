@@ -23,6 +23,7 @@ import java.util.function.Function;
  *   <li>{@code payments} has the step {@code mask@1}.
  *   <li>For the recorded commands, {@code offices} and {@code stores} run a commit to undo, {@code
  *       lab} and {@code qa} have rejected one, and two production fleets wait for one.
+ *   <li>{@link PastedEntries} has three further fleets.
  * </ul>
  */
 record OperatorActions(ServerProcess server, PollingHosts hosts, GitSource git) {
@@ -81,6 +82,7 @@ record OperatorActions(ServerProcess server, PollingHosts hosts, GitSource git) 
         git.replace("sampled", "percentage: 100", "percentage: 10");
         git.git("tag", "sampled", git.push(server, "Keep a tenth of the logs"));
 
+        pastedEntries().start();
         hosts.awaitConfig(BAD, "shops", "offices", "stores");
         hosts.awaitConfig("-2.example", "web-staging", "tills-staging");
         FAILING.forEach(fleet ->
@@ -100,6 +102,10 @@ record OperatorActions(ServerProcess server, PollingHosts hosts, GitSource git) 
         hosts.awaitConfig(GOOD, "shops");
         Value _ = hosts.awaitRollout("kiosks", "rolled_back");
         assertState();
+    }
+
+    PastedEntries pastedEntries() {
+        return new PastedEntries(server, hosts, git);
     }
 
     private void change(String object, String text, String replacement, String subject)
@@ -150,6 +156,9 @@ record OperatorActions(ServerProcess server, PollingHosts hosts, GitSource git) 
 
     void finish() throws IOException {
         hosts.assertNewHostsGetTheSameConfig(List.of("shops", "payments"));
+        if (pastedEntries().isRecorded()) {
+            pastedEntries().finish();
+        }
         holdALaterCommit();
 
         git.replace("shops", BAD, GOOD);

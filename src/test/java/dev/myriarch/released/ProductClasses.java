@@ -49,10 +49,6 @@ record ProductClasses(List<String> names) {
         }
     }
 
-    boolean has(String simpleName) {
-        return !matches(simpleName).isEmpty();
-    }
-
     /**
      * The class of this simple name, in whichever package the build has it. A renamed class is
      * given as {@code Current|Released}.

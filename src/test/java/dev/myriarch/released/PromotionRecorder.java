@@ -27,7 +27,7 @@ record PromotionRecorder(Release release, Build build, Path work) {
         ServerRecording.write(work.resolve(ServerProcess.OBJECTS), Files.readString(OBJECTS));
         SecretRotation.writeFiles(work, SecretRotation.OLD_VALUE);
         try (TestDatabase database = TestDatabase.createEmpty()) {
-            Path settings = ServerFiles.write(work, "", Build.dsn(database), release.snapshot());
+            Path settings = ServerFiles.write(work, "", Build.dsn(database));
             Files.writeString(
                     settings,
                     SecretRotation.SETTINGS + ServerFiles.FAST_ROLLOUTS,
@@ -84,9 +84,7 @@ record PromotionRecorder(Release release, Build build, Path work) {
         server.items("/agents")
                 .forEach(agent ->
                         requests.add("GET /agents/" + ApiClient.text(agent, "id") + "/credential"));
-        if (release.hasFleetHistory()) {
-            requests.addAll(RecordedResponses.historyRequests(server));
-        }
+        requests.addAll(RecordedResponses.historyRequests(server));
         return requests;
     }
 }

@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A released commit and the files recorded from it.
+ * A released commit and the files recorded from it. Every release keeps its stored data. Only the
+ * latest has its interfaces, results and chart values.
  *
  * @param commit the full hash
  */
@@ -17,6 +18,10 @@ record Release(String commit) {
     /** The releases in {@code .previous-release}, oldest first. */
     static List<Release> all() {
         return read(Path.of(".previous-release")).lines().map(Release::new).toList();
+    }
+
+    static Release latest() {
+        return all().getLast();
     }
 
     static List<Release> withPromotionAndHostPackages() {
@@ -29,6 +34,10 @@ record Release(String commit) {
 
     static List<Release> withStepsAndCommitActions() {
         return all().stream().filter(Release::hasStepsAndCommitActions).toList();
+    }
+
+    boolean isLatest() {
+        return equals(latest());
     }
 
     Path directory() {
@@ -52,40 +61,37 @@ record Release(String commit) {
     }
 
     boolean hasUpdater() {
-        return hasInterface("command myriarch-updater");
+        return has("updater");
     }
 
     boolean hasRollouts() {
-        return hasInterface("api GET /rollouts");
+        return has("server/evidence.json");
     }
 
     /** Reverts, pins and the data flow check came in one release. */
     boolean hasRevertsAndDataFlow() {
-        return hasInterface("api POST /rollouts/{id}/actions/accept-volume-drop");
+        return has("server/agents/edge-1.txtpb");
     }
 
     /** Promotion, host packages and credentials, taps and signed exports came in one release. */
     boolean hasPromotionAndHostPackages() {
-        return hasInterface("api GET /fleets/{name}/promotion");
+        return has("promotion");
     }
 
     /** Histories, failures, hotfixes, declarations and decommissioning came in one release. */
     boolean hasFleetHistory() {
-        return hasInterface("api GET /fleet-history");
+        return has("history");
     }
 
     /**
      * Steps, the actions on commits, the restore hold and the Linux packages came in one release.
      */
     boolean hasStepsAndCommitActions() {
-        return hasInterface("api GET /commits/{sha}/undo-plan");
+        return has("git");
     }
 
-    private boolean hasInterface(String name) {
-        String withAttributes = name + "\t";
-        return read(snapshotFile())
-                .lines()
-                .anyMatch(line -> line.equals(name) || line.startsWith(withAttributes));
+    private boolean has(String recording) {
+        return Files.exists(directory().resolve(recording));
     }
 
     static String read(Path file) {

@@ -28,8 +28,9 @@ import java.util.stream.Stream;
  */
 record ReleaseRecorder(Release release, Build build, Path work) {
     /**
-     * Arguments: the commit, its jar, and an empty working directory. The stored data of a listed
-     * release is kept. With {@code --check} alone, it only dumps an empty database.
+     * Arguments: the commit, the directory in which it is built, and an empty working directory.
+     * The stored data of a listed release is kept. With {@code --check} alone, it only dumps an
+     * empty database.
      */
     public static void main(String[] arguments) throws IOException, SQLException {
         if (arguments[0].equals("--check")) {
@@ -39,13 +40,14 @@ record ReleaseRecorder(Release release, Build build, Path work) {
             return;
         }
         Release release = new Release(arguments[0]);
-        Path jar = Path.of(arguments[1]).toAbsolutePath();
+        Path checkout = Path.of(arguments[1]).toAbsolutePath();
+        Path jar = checkout.resolve("target/myriarch.jar");
         Build build = new Build(jar.toString());
         Path work = Path.of(arguments[2]).toRealPath();
         ReleaseRecorder recorder = new ReleaseRecorder(release, build, work);
         boolean isListed = Release.all().contains(release);
         prepare(release.directory(), isListed);
-        recorder.recordSnapshot();
+        recorder.recordSnapshot(UserDocs.in(checkout));
         if (!isListed) {
             recorder.recordStoredData(jar);
         }
@@ -66,39 +68,28 @@ record ReleaseRecorder(Release release, Build build, Path work) {
             Files.write(release.migrationChecksums(), MigrationChecksums.of(content.getPath("/")));
         }
         new ServerRecorder(release, build, work.resolve("server")).record();
-        if (release.hasUpdater()) {
-            recordUpdater();
-        }
-        if (release.hasPromotionAndHostPackages()) {
-            new PromotionRecorder(release, build, work.resolve("promotion")).record();
-            new PackageHost(build, work.resolve("host")).record(PackageHost.recordingOf(release));
-        }
-        if (release.hasFleetHistory()) {
-            new HistoryRecorder(release, build, work.resolve("history")).record();
-        }
-        if (release.hasStepsAndCommitActions()) {
-            new StepRecorder(release, build).record();
-            new GitRecorder(release, build, work.resolve("git")).recordStoredData();
-            new RestoreStateRecorder(release, build, work.resolve("restore")).record();
-            new InstallationRecorder(release, build, work.resolve("installation")).record();
-        }
+        recordUpdater();
+        new PromotionRecorder(release, build, work.resolve("promotion")).record();
+        new PackageHost(build, work.resolve("host")).record(PackageHost.recordingOf(release));
+        new HistoryRecorder(release, build, work.resolve("history")).record();
+        new GitRecorder(release, build, work.resolve("git")).recordStoredData();
+        new RestoreStateRecorder(release, build, work.resolve("restore")).record();
+        new InstallationRecorder(release, build, work.resolve("installation")).record();
     }
 
     /** Replays twice, because a result that the release itself does not repeat is of no use. */
     private void recordResults() throws IOException, SQLException {
-        List<String> inputs = ReplayInputs.of(release);
+        List<String> inputs = ReplayInputs.read(ReplayInputs.FILE);
         Replay replay = new Replay(ServerRecording.of(release), build, work);
         List<ReplayResult> results = replay.run(inputs);
         Files.writeString(release.resultsFile(), ReplayResult.text(results));
         assertThat(replay.differences(results))
                 .as("results that vary; change %s or VaryingValues", ReplayInputs.FILE)
                 .isEmpty();
-        if (release.hasStepsAndCommitActions()) {
-            new GitRecorder(release, build, work.resolve("git")).recordResults();
-        }
+        new GitRecorder(release, build, work.resolve("git")).recordResults();
     }
 
-    private void recordSnapshot() throws IOException {
+    private void recordSnapshot(UserDocs docs) throws IOException {
         Path directory = Files.createDirectory(work.resolve("snapshot"));
         Path extractor = Path.of("target/test-classes").toAbsolutePath();
         try (TestDatabase database = TestDatabase.createEmpty()) {
@@ -110,6 +101,7 @@ record ReleaseRecorder(Release release, Build build, Path work) {
                             Build.dsn(database),
                             release.snapshotFile().toAbsolutePath().toString());
         }
+        Files.writeString(release.snapshotFile(), docs.shown(release.snapshot()).text());
     }
 
     /** One update succeeds and one fails; then the updater restarts and reports its state. */

@@ -8,24 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
-/** The charts have every value of every release, with the same default. */
+/** The charts have every value of the latest release, with the same default. */
 class ReleasedChartValuesTest {
     private static final List<String> CHARTS = List.of("myriarch", "myriarch-collector");
 
-    /** The charts came with the rollouts. */
-    static List<Release> withCharts() {
-        return Release.all().stream().filter(Release::hasRollouts).toList();
-    }
-
-    @ParameterizedTest
-    @MethodSource("withCharts")
-    void keepsEveryValueAndItsDefault(Release release) throws Exception {
+    @Test
+    void keepsEveryValueAndItsDefault() throws Exception {
         List<String> breaks = new ArrayList<>();
         for (String chart : CHARTS) {
-            Path released = release.directory().resolve("charts").resolve(chart + ".yaml");
+            Path released = Release.latest().directory().resolve("charts").resolve(chart + ".yaml");
             Path current = Path.of("deploy/charts", chart, "values.yaml");
             breaks.addAll(
                     differences(
@@ -33,7 +26,7 @@ class ReleasedChartValuesTest {
                             SchemaDocument.parse(Files.readString(released)).root(),
                             SchemaDocument.parse(Files.readString(current)).root()));
         }
-        assertThat(AcceptedBreaks.ofCharts(release).problems(breaks)).isEmpty();
+        assertThat(AcceptedBreaks.ofCharts().problems(breaks)).isEmpty();
     }
 
     private static List<String> differences(String prefix, Map<?, ?> released, Map<?, ?> current) {

@@ -55,12 +55,7 @@ record ReplayClient(
         ReplayResult list = request(input, "GET", "/agents?q=" + URLEncoder.encode(query, UTF_8));
         String hostNames =
                 Json.read(list.output()).at("items").elementsOrEmpty().stream()
-                        .map(agent ->
-                                ApiClient.text(
-                                        agent,
-                                        agent.entriesOrEmpty().containsKey("hostname")
-                                                ? "hostname"
-                                                : "hostName"))
+                        .map(agent -> ApiClient.text(agent, "hostname"))
                         .collect(Collectors.joining(" "));
         return new ReplayResult(input, list.status(), hostNames);
     }

@@ -39,7 +39,7 @@ final class RestoreHoldServerTest {
     private static final String CANNOT_DETECT = "cannot detect whether the database was restored";
 
     private final TestDatabase database = TestDatabase.createEmpty();
-    private final ServerRecording recording = ServerRecording.of(Release.all().getLast());
+    private final ServerRecording recording = ServerRecording.of(Release.latest());
     private final List<String> notifications = new CopyOnWriteArrayList<>();
     @TempDir private Path work;
 
@@ -253,9 +253,7 @@ final class RestoreHoldServerTest {
                 });
         Files.writeString(
                 work.resolve("url"), "http://127.0.0.1:" + receiver.getAddress().getPort());
-        Path settings =
-                ServerFiles.write(
-                        work, "", Build.dsn(database), Release.all().getLast().snapshot());
+        Path settings = ServerFiles.write(work, "", Build.dsn(database));
         Files.writeString(
                 settings,
                 Files.readString(settings)

@@ -351,8 +351,7 @@ final class RestoreServerTest {
     }
 
     private Path settings(TestDatabase database) throws IOException {
-        return ServerFiles.write(
-                work, work + "/", Build.dsn(database), Release.all().getLast().snapshot());
+        return ServerFiles.write(work, work + "/", Build.dsn(database));
     }
 
     private ServerProcess start(TestDatabase database) throws IOException {

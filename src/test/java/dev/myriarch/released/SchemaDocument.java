@@ -46,6 +46,9 @@ record SchemaDocument(Map<String, Object> root) {
             Direction direction,
             Set<Object> enclosing) {
         void add(String name, @Nullable Object node, boolean required) {
+            if (isDeprecated(node)) {
+                return;
+            }
             Map<String, Object> schema = document.resolve(node);
             snapshot.add(name, attributes(schema, required));
             Object reference = map(node).get("$ref");
@@ -95,6 +98,10 @@ record SchemaDocument(Map<String, Object> root) {
             found = map(found.get(part));
         }
         return found;
+    }
+
+    static boolean isDeprecated(@Nullable Object node) {
+        return Boolean.TRUE.equals(map(node).get("deprecated"));
     }
 
     /** The value of an attribute that is a set. Null is left out: it means a missing value. */

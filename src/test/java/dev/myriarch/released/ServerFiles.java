@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Writes the settings and secrets with which any release serves the directory {@code repository}.
- */
+/** Writes the settings and secrets with which a build serves the directory {@code repository}. */
 final class ServerFiles {
     static final String SETTINGS = "myriarchd.yaml";
 
@@ -23,11 +21,9 @@ final class ServerFiles {
 
     /**
      * @param prefix of the paths in the settings; empty for a server that runs in {@code directory}
-     * @param interfaces of the build, for the names of its settings
      * @return the settings file
      */
-    static Path write(Path directory, String prefix, String dsn, Snapshot interfaces)
-            throws IOException {
+    static Path write(Path directory, String prefix, String dsn) throws IOException {
         writeSecrets(directory, dsn);
         return Files.writeString(
                 directory.resolve(SETTINGS),
@@ -41,23 +37,14 @@ final class ServerFiles {
                 database: {dsnFile: "%s"}
                 ha: {replicaId: replica-1}
                 releases: {enabled: false}
-                gitops: {%s: "dir:%srepository", pollInterval: 1s}
-                auth: {bootstrapAdmin: {enabled: true, %s: "%s"}}
+                gitops: {repoUrl: "dir:%srepository", pollInterval: 1s}
+                auth: {bootstrapAdmin: {enabled: true, apiTokenFile: "%s"}}
                 """
-                        .formatted(
-                                prefix + DSN,
-                                key(interfaces, "gitops", "repoUrl", "source"),
-                                prefix,
-                                key(interfaces, "auth.bootstrapAdmin", "apiTokenFile", "tokenFile"),
-                                prefix + TOKEN));
+                        .formatted(prefix + DSN, prefix, prefix + TOKEN));
     }
 
     static void writeSecrets(Path directory, String dsn) throws IOException {
         Files.writeString(directory.resolve(DSN), dsn);
         Files.writeString(directory.resolve(TOKEN), ADMIN_TOKEN);
-    }
-
-    private static String key(Snapshot interfaces, String section, String key, String formerKey) {
-        return interfaces.contains("setting myriarchd " + section + "." + key) ? key : formerKey;
     }
 }

@@ -88,7 +88,9 @@ final class ServerProcess implements AutoCloseable {
     HttpResponse<byte[]> send(String path, String token, HttpRequest.Builder request) {
         request.uri(url().resolve(path))
                 .timeout(Build.TIMEOUT)
-                .header("Authorization", "Bearer " + token);
+                .header("Authorization", "Bearer " + token)
+                // Keeps the aliases of 0.7.0 out of its recording.
+                .header("Prefer", "deprecated-fields=omit");
         try {
             return client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
         } catch (IOException e) {

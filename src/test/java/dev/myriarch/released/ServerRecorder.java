@@ -82,7 +82,6 @@ final class ServerRecorder {
             """;
 
     private final Build build;
-    private final Release release;
     private final ServerRecording recording;
     private final Path work;
     private final Map<String, PollingAgent> agents = new TreeMap<>();
@@ -91,7 +90,6 @@ final class ServerRecorder {
 
     ServerRecorder(Release release, Build build, Path work) {
         this.build = build;
-        this.release = release;
         this.recording = ServerRecording.of(release);
         this.work = work;
     }
@@ -99,10 +97,9 @@ final class ServerRecorder {
     void record() throws IOException {
         Files.createDirectories(work.resolve("repository"));
         Files.writeString(
-                work.resolve(ServerProcess.OBJECTS),
-                OBJECTS + (release.hasRevertsAndDataFlow() ? RevertsAndDataFlow.OBJECTS : ""));
+                work.resolve(ServerProcess.OBJECTS), OBJECTS + RevertsAndDataFlow.OBJECTS);
         try (TestDatabase database = TestDatabase.createEmpty()) {
-            Path _ = ServerFiles.write(work, "", Build.dsn(database), release.snapshot());
+            Path _ = ServerFiles.write(work, "", Build.dsn(database));
             try (ServerProcess server = ServerProcess.start(build, work, database)) {
                 server.awaitReady();
                 fill(server);
@@ -111,9 +108,7 @@ final class ServerRecorder {
             }
             recording.save(work, database, agents);
             recording.writeValues(values);
-            if (release.hasRollouts()) {
-                finishRollouts(database);
-            }
+            finishRollouts(database);
         }
         for (Map.Entry<String, PollingAgent> agent : agents.entrySet()) {
             ServerRecording.write(recording.finalConfig(agent.getKey()), agent.getValue().config());
@@ -124,25 +119,16 @@ final class ServerRecorder {
         server.await("the first revision is applied", () -> server.appliedSyncs() > 0);
         enroll(server);
         server.commit("parameters: {timeout: 1s}", "parameters: {timeout: 2s}");
-        if (release.hasRollouts()) {
-            Value finished = server.completeRollout(STORES, agents.values(), enrollmentToken);
-            createApiTokens(server);
-            if (release.hasRevertsAndDataFlow()) {
-                new RevertsAndDataFlow(server, agents, enrollmentToken).start();
-            }
-            server.commit("{timeout: 1s, memoryPercent: 80}", "{timeout: 3s, memoryPercent: 80}");
-            stopInSecondWave(server);
-            server.download(
-                    "/api/v1/rollouts/" + ApiClient.text(finished, "id") + "/evidence",
-                    recording.evidence());
-            server.download("/.well-known/myriarch-signing-key.pem", recording.publicKey());
-            server.download("/api/v1/audit?format=ndjson", recording.auditExport());
-        } else {
-            awaitConfig(server, "stores-", "timeout: 2s");
-            String resync = "/agents/" + agents.values().iterator().next().id() + "/actions/resync";
-            assertThat(server.api().post(resync)).isBetween(200, 299);
-            agents.values().forEach(agent -> agent.poll(server, enrollmentToken));
-        }
+        Value finished = server.completeRollout(STORES, agents.values(), enrollmentToken);
+        createApiTokens(server);
+        new RevertsAndDataFlow(server, agents, enrollmentToken).start();
+        server.commit("{timeout: 1s, memoryPercent: 80}", "{timeout: 3s, memoryPercent: 80}");
+        stopInSecondWave(server);
+        server.download(
+                "/api/v1/rollouts/" + ApiClient.text(finished, "id") + "/evidence",
+                recording.evidence());
+        server.download("/.well-known/myriarch-signing-key.pem", recording.publicKey());
+        server.download("/api/v1/audit?format=ndjson", recording.auditExport());
     }
 
     private void enroll(ServerProcess server) {
@@ -158,9 +144,7 @@ final class ServerRecorder {
                         .getFirst();
         values.put(ServerRecording.ENROLLMENT_TOKEN, enrollmentToken);
         List<String> fleets = new ArrayList<>(List.of(STORES, GATEWAYS));
-        if (release.hasRevertsAndDataFlow()) {
-            fleets.addAll(RevertsAndDataFlow.FLEETS);
-        }
+        fleets.addAll(RevertsAndDataFlow.FLEETS);
         for (String fleet : fleets) {
             for (int number = 1; number <= 3; number++) {
                 String hostName = fleet + "-" + number;
@@ -200,9 +184,7 @@ final class ServerRecorder {
         try (ServerProcess server = ServerProcess.start(build, work, database)) {
             server.awaitReady();
             Value _ = server.completeRollout(GATEWAYS, agents.values(), enrollmentToken);
-            if (release.hasRevertsAndDataFlow()) {
-                new RevertsAndDataFlow(server, agents, enrollmentToken).finish();
-            }
+            new RevertsAndDataFlow(server, agents, enrollmentToken).finish();
             server.stop();
         }
     }

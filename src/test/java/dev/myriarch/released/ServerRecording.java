@@ -147,7 +147,12 @@ record ServerRecording(Path directory) {
 
     /** Writes the release's settings and repository for a server that runs in {@code target}. */
     void writeServerFiles(Path target, TestDatabase database) throws IOException {
-        Files.copy(settings(), target.resolve(ServerFiles.SETTINGS));
+        // The changelog's upgrade step for the two keys that the settings of 0.1.0 have.
+        Files.writeString(
+                target.resolve(ServerFiles.SETTINGS),
+                Files.readString(settings())
+                        .replace("gitops: {source:", "gitops: {repoUrl:")
+                        .replace("{enabled: true, tokenFile:", "{enabled: true, apiTokenFile:"));
         ServerFiles.writeSecrets(target, Build.dsn(database));
         copyObjects(directory, target.resolve(ServerProcess.REPOSITORY));
     }

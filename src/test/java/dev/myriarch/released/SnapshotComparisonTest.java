@@ -104,7 +104,7 @@ class SnapshotComparisonTest {
         "webhook notification.title"
     })
     void namesEntryThatIsRemovedFromTheLatestRelease(String name) {
-        Snapshot released = Release.all().getLast().snapshot();
+        Snapshot released = Release.latest().snapshot();
         String rest =
                 released.text()
                         .lines()
@@ -162,19 +162,31 @@ class SnapshotComparisonTest {
                 .hasMessage("no reason is given for: a: is gone");
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    api GET /a: permission is new, was old
-                    api GET /a response 200 json.state: the value old is gone
-                    api GET /a response 200 json.old: type is object, was string
-                    """)
-    void upgradeNotesMustMentionTheFormerName(String line) {
-        AcceptedBreaks accepted = new AcceptedBreaks(List.of(line));
-        assertThat(accepted.missingFrom("`new` replaces `old`")).isEmpty();
-        assertThat(accepted.missingFrom("`new` replaces the old one")).containsExactly(line);
+    @Test
+    void acceptedBreakOfAnInterfaceMustHaveAnUpgradeStep() {
+        AcceptedBreaks accepted = AcceptedBreaks.parse("# Old flags.\na: is gone\n");
+        assertThat(accepted.requireSteps("- **Old flags.** Use `--b`.").breaks())
+                .containsExactly("a: is gone");
+        assertThatThrownBy(() -> accepted.requireSteps("Old flags. Use `--b`."))
+                .hasMessageEndingWith("no upgrade step that begins with - **Old flags.**");
+    }
+
+    @Test
+    void namesThatTheUserDocsLackAreLeftOutWithTheirParts() {
+        Snapshot all =
+                Snapshot.parse(
+                        "command a\ncommand a --all\ncommand a --allow\ncommand b\ncommand b --all\n");
+        assertThat(UserDocs.of("Run `a --all`.").shown(all).text())
+                .isEqualTo("command a\ncommand a --all\n");
+    }
+
+    @Test
+    void deprecatedOperationsAreLeftOut() {
+        assertThat(api(CONTRACT).entries().keySet()).anyMatch(name -> name.startsWith("api GET"));
+        assertThat(
+                        api(CONTRACT.replaceAll("(?m)^( +)operationId", "$1deprecated: true\n$0"))
+                                .entries())
+                .isEmpty();
     }
 
     private static List<String> apiBreaks(String before, String after) {

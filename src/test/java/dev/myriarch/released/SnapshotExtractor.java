@@ -14,22 +14,10 @@ import java.util.Optional;
 import picocli.CommandLine;
 
 /**
- * Extracts the snapshot of the build on the class path. A program that the build does not have is
- * left out; for the current build, the comparison then reports it as gone.
+ * Extracts the snapshot of the build on the class path. What the build marks as hidden or
+ * deprecated is left out.
  */
 final class SnapshotExtractor {
-    /** The type that a deprecated setting accepts, by the form of its conversion. */
-    private static final Map<String, String> CONVERTED_TYPES =
-            Map.of(
-                    "DEV_USER",
-                    "text",
-                    "ROLE_BY_GROUP",
-                    "map",
-                    "URL_PREFIXES",
-                    "list",
-                    "HOSTS_BY_SECRET",
-                    "map");
-
     private final ProductClasses product;
     private final Snapshot snapshot = new Snapshot();
 
@@ -53,9 +41,7 @@ final class SnapshotExtractor {
         extractor.addSettings();
         extractor.addGitOps();
         extractor.addMetrics(directory, dsn);
-        if (extractor.product.has("WebhookSignature")) {
-            new WebhookExtractor(extractor.product, extractor.snapshot).extract();
-        }
+        new WebhookExtractor(extractor.product, extractor.snapshot).extract();
         return extractor.snapshot;
     }
 
@@ -66,42 +52,26 @@ final class SnapshotExtractor {
 
     private void addCommands() {
         CommandExtractor commands = new CommandExtractor(snapshot);
-        // The first release builds the command line without looking at the arguments.
-        boolean isFirstRelease = !product.has("FatalErrorHandler");
-        Object[] noArguments = isFirstRelease ? new Object[0] : new Object[] {new String[0]};
+        Object noArguments = new String[0];
         commands.extract((CommandLine) product.callStatic("Myriarchd", "commandLine", noArguments));
-        if (!isFirstRelease) {
-            commands.addExitCode(
-                    "command myriarchd", product.constant("FatalErrorHandler", "EXIT_CODE"));
-        }
-        Object surroundings = product.callStatic("CliContext|Surroundings", "ofProcess");
-        commands.extract((CommandLine) product.callStatic("Myrctl", "whole", surroundings));
+        commands.addExitCode(
+                "command myriarchd", product.constant("FatalErrorHandler", "EXIT_CODE"));
+        Object context = product.callStatic("CliContext", "ofProcess");
+        commands.extract((CommandLine) product.callStatic("Myrctl", "whole", context));
         for (String program : List.of("MyriarchUpdater", "MyriarchSim")) {
-            if (product.has(program)) {
-                Object ending =
-                        ProductClasses.create(
-                                product.type("GracefulShutdown|base.Ending"),
-                                List.of(Duration.class),
-                                Duration.ZERO);
-                commands.extract((CommandLine) product.callStatic(program, "commandLine", ending));
-            }
-        }
-        for (String program : List.of("Myriarchd", "Myrctl", "MyriarchUpdater", "MyriarchSim")) {
-            if (product.has(program)) {
-                snapshot.add("main class " + product.type(program).getName());
-            }
+            Object shutdown =
+                    ProductClasses.create(
+                            product.type("GracefulShutdown"),
+                            List.of(Duration.class),
+                            Duration.ZERO);
+            commands.extract((CommandLine) product.callStatic(program, "commandLine", shutdown));
         }
     }
 
     private void addSettings() {
         addSettings("myriarchd", product.callStatic("ConfigLoader", "settings"));
-        if (product.has("SettingAlias")) {
-            addDeprecatedSettings();
-        }
-        if (product.has("UpdaterSettings")) {
-            Object reader = product.constant("UpdaterSettings", "READER");
-            addSettings("myriarch-updater", call(reader, "settings"));
-        }
+        Object reader = product.constant("UpdaterSettings", "READER");
+        addSettings("myriarch-updater", call(reader, "settings"));
     }
 
     private void addSettings(String program, Object settings) {
@@ -109,29 +79,6 @@ final class SnapshotExtractor {
             String name = "setting " + program + " " + call(setting, "path");
             addSetting(name, (String) call(setting, "type"), (String) call(setting, "variable"));
             snapshot.add(name, Map.of(Snapshot.DEFAULT, (String) call(setting, "fallback")));
-        }
-    }
-
-    /** A renamed setting has the type and the default of its replacement. */
-    private void addDeprecatedSettings() {
-        Object environment = product.callStatic("ServerEnvironment", "of", Map.of());
-        for (Object alias : list(product.constant("SettingAlias", "ALL"))) {
-            Object name = call(alias, "name");
-            String type = CONVERTED_TYPES.get(call(alias, "form").toString());
-            if (type == null) {
-                String replacement = "setting myriarchd " + call(alias, "replacement");
-                type = snapshot.attribute(replacement, "type").orElse("unknown");
-                snapshot.attribute(replacement, Snapshot.DEFAULT)
-                        .ifPresent(fallback ->
-                                snapshot.add(
-                                        "setting myriarchd " + name,
-                                        Map.of(Snapshot.DEFAULT, fallback)));
-            }
-            boolean hasVariable = (Boolean) call(alias, "hasVariable");
-            addSetting(
-                    "setting myriarchd " + name,
-                    type,
-                    hasVariable ? (String) call(environment, "variable", name) : "");
         }
     }
 
@@ -159,8 +106,8 @@ final class SnapshotExtractor {
 
     private void addMetrics(Path directory, String dsn) throws Exception {
         Files.createDirectories(directory.resolve("repository"));
-        Path file = ServerFiles.write(directory, directory + "/", dsn, snapshot);
-        Object production = product.constant("app.serverconfig.Mode|config.Mode", "PRODUCTION");
+        Path file = ServerFiles.write(directory, directory + "/", dsn);
+        Object production = product.constant("app.serverconfig.Mode", "PRODUCTION");
         Object config = product.callStatic("ConfigFiles", "load", production, Optional.of(file));
         try (AutoCloseable server =
                 (AutoCloseable)
@@ -168,17 +115,21 @@ final class SnapshotExtractor {
                                 "ProductionServer", "start", config, InstantSource.system())) {
             addMetrics(call(server, "metrics"));
         }
-        if (product.has("SimMetrics")) {
-            Object simulator = ProductClasses.create(product.type("SimMetrics"), List.of());
-            addMetrics(ProductClasses.field(simulator, "registry"));
-        }
+        Object simulator = ProductClasses.create(product.type("SimMetrics"), List.of());
+        addMetrics(ProductClasses.field(simulator, "registry"));
     }
 
     private void addMetrics(Object registry) {
         for (Object metric : list(call(registry, "definitions"))) {
             String name = "metric " + call(metric, "name");
+            String help = (String) call(metric, "help");
+            if (help.startsWith("Deprecated")) {
+                continue;
+            }
             snapshot.add(name, Map.of("type", (String) call(call(metric, "type"), "text")));
-            list(call(metric, "labels")).forEach(label -> snapshot.add(name + " label " + label));
+            list(call(metric, "labels")).stream()
+                    .filter(label -> !help.contains("label " + label + " is deprecated"))
+                    .forEach(label -> snapshot.add(name + " label " + label));
         }
     }
 }

@@ -75,7 +75,7 @@ class StoredDatabasePgTest {
 
     @Test
     void comparisonReportsLostRowsColumnsAndValues() throws Exception {
-        ServerRecording.of(Release.all().getLast()).restore(database, Duration.ZERO);
+        ServerRecording.of(Release.latest()).restore(database, Duration.ZERO);
         Map<String, List<Value>> before = DatabaseDump.rows(database);
         for (String sql :
                 List.of(
@@ -131,9 +131,7 @@ class StoredDatabasePgTest {
         }
         assertThat(DatabaseDump.losses(history, DatabaseDump.rows(database)))
                 .isSubsetOf(AcceptedBreaks.ofData(release).breaks());
-        Path settings =
-                ServerFiles.write(
-                        directory, directory + "/", Build.dsn(database), release.snapshot());
+        Path settings = ServerFiles.write(directory, directory + "/", Build.dsn(database));
         CommandRun verified = CommandRun.of("audit", "verify", "--config", settings.toString());
         assertThat(verified.code()).as("%s", verified).isZero();
     }

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,23 @@ class StoredFilesTest {
 
     static List<Release> withRollouts() {
         return Release.all().stream().filter(Release::hasRollouts).toList();
+    }
+
+    /** The tests find their releases by these files, so a lost recording would pass them. */
+    @Test
+    void everyReleaseKeepsTheRecordingsThatItsPredecessorHas() {
+        List<Predicate<Release>> kinds =
+                List.of(
+                        Release::hasUpdater,
+                        Release::hasRollouts,
+                        Release::hasRevertsAndDataFlow,
+                        Release::hasPromotionAndHostPackages,
+                        Release::hasFleetHistory,
+                        Release::hasStepsAndCommitActions);
+        assertThat(kinds)
+                .map(kind -> Release.all().stream().filter(kind.negate()).count())
+                .as("releases without each kind of recording")
+                .containsExactly(1L, 1L, 2L, 3L, 4L, 5L);
     }
 
     /** The other tests run for each listed release, so they pass for one that is not listed. */

@@ -22,7 +22,9 @@ class StoredGitPgTest {
         ServerRecording recording = ServerRecording.ofGit(release);
         GitReplay replay = new GitReplay(recording, Build.CURRENT, directory);
         replay.open(session -> {
+            // The commands also run on older data, but their output is an interface.
             assertThat(AcceptedBreaks.ofResponses(recording).problems(replay.differences(session)))
+                    .filteredOn(problem -> release.isLatest() || !problem.contains("myrctl "))
                     .isEmpty();
             session.actions().awaitEffectsOfCommands();
         });
@@ -47,8 +49,9 @@ class StoredGitPgTest {
                                 .isEqualTo(Files.readString(recording.finalConfig(host)));
                     }
                     assertThat(actions.server().items(PollingHosts.ROLLOUTS))
-                            .as("the later commit in two fleets, and the correction in three")
-                            .hasSize(rollouts + 5);
+                            .as(
+                                    "the later commit in two fleets, the correction in three, and a promotion")
+                            .hasSize(rollouts + (actions.pastedEntries().isRecorded() ? 6 : 5));
                 });
     }
 }

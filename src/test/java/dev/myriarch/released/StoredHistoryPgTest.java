@@ -45,11 +45,10 @@ class StoredHistoryPgTest {
     @MethodSource("dev.myriarch.released.Release#withFleetHistory")
     void restoreAppliesTheRevocationsThatTheReleaseLogged(Release release) throws Exception {
         ServerRecording recording = restore(release);
-        myriarchd(release, "migrate");
-        myriarchd(release, "stop-changes", "--reason", "restore");
+        myriarchd("migrate");
+        myriarchd("stop-changes", "--reason", "restore");
 
-        myriarchd(
-                release, "require-admission", "--revocations", recording.revocations().toString());
+        myriarchd("require-admission", "--revocations", recording.revocations().toString());
 
         try (ServerProcess server = ServerProcess.start(Build.CURRENT, directory, database)) {
             server.awaitReady();
@@ -96,10 +95,8 @@ class StoredHistoryPgTest {
         return recording;
     }
 
-    private void myriarchd(Release release, String... arguments) throws IOException {
-        Path settings =
-                ServerFiles.write(
-                        directory, directory + "/", Build.dsn(database), release.snapshot());
+    private void myriarchd(String... arguments) throws IOException {
+        Path settings = ServerFiles.write(directory, directory + "/", Build.dsn(database));
         CommandRun run =
                 CommandRun.of(
                         Stream.concat(Stream.of(arguments), Stream.of("-c", settings.toString()))

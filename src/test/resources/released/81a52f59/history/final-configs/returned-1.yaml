@@ -1,0 +1,21 @@
+exporters:
+  otlp_grpc:
+    endpoint: gateway.example.com:4317
+processors:
+  batch:
+    send_batch_size: 101
+    timeout: 5s
+receivers:
+  otlp:
+    protocols:
+      grpc:
+        endpoint: 127.0.0.1:4317
+service:
+  pipelines:
+    logs:
+      exporters:
+        - otlp_grpc
+      processors:
+        - batch
+      receivers:
+        - otlp
