@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.myriarch</groupId>
   <artifactId>myriarch</artifactId>
-  <version>0.7.0-SNAPSHOT</version>
+  <version>0.8.0-SNAPSHOT</version>
   <name>myriarch</name>
   <description>A control plane for fleets of OpenTelemetry Collectors over OpAMP</description>
   <licenses>

@@ -7,7 +7,7 @@ services:
   myriarch:
     build: ../..
     # Without --build, a loaded image is used: docker load -i myriarch_VERSION_linux_amd64.oci.tar
-    image: ${MYRIARCH_IMAGE:-localhost/myriarch:0.7.0-SNAPSHOT}
+    image: ${MYRIARCH_IMAGE:-localhost/myriarch:0.8.0-SNAPSHOT}
     command:
       - dev
       - --listen=0.0.0.0:8080

@@ -2,8 +2,8 @@ apiVersion: v2
 name: myriarch-collector
 description: OpenTelemetry Collectors on Kubernetes that myriarch configures
 type: application
-version: 0.7.0-SNAPSHOT
-appVersion: 0.7.0-SNAPSHOT
+version: 0.8.0-SNAPSHOT
+appVersion: 0.8.0-SNAPSHOT
 kubeVersion: ">=1.30.0-0"
 keywords: [opentelemetry, collector, opamp]
 annotations:

@@ -22,7 +22,7 @@ final class ReleaseNumbersTest {
 
     @Test
     void tableAgreesWithTheRecordingsAndTheChangelog() throws IOException {
-        assertThat(rows()).hasSize(6);
+        assertThat(rows()).hasSize(7);
         for (Row row : rows()) {
             Path migrations =
                     Path.of("src/test/resources/released", row.commit(), "migrations.sha256");
@@ -46,14 +46,14 @@ final class ReleaseNumbersTest {
                 .allSatisfy(row -> assertThat(built).isGreaterThan(version(row.number())));
     }
 
-    /** A path of a recording, such as {@code released/03ced3f2}, may have the commit. */
+    /** A path of a recording, such as {@code released/03ced3f2}, or of {@code git show} may have the commit. */
     @Test
     void onlyTheTableNamesAReleaseByItsCommit() throws IOException {
         String commits = String.join("|", rows().stream().map(Row::commit).toList());
 
         assertThat(
                         BASH.run(
-                                "grep -rE --include='*.md' '(^|[^/])(%s)' *.md docs"
+                                "grep -rE --include='*.md' '(^|[^/])(%s)([^:]|$)' *.md docs"
                                         .formatted(commits)))
                 .hasSameSizeAs(rows())
                 .allSatisfy(line -> assertThat(line).startsWith(PAGE + ":| "));
