@@ -1,0 +1,249 @@
+# What a collector on Linux runs: OTLP from local applications, sent to a gateway.
+apiVersion: myriarch.dev/v1alpha1
+kind: Blueprint
+metadata:
+  name: linux-host
+spec:
+  displayName: Linux host
+  parameters:
+    - name: gatewayEndpoint
+      type: string
+      description: Host and port of the OTLP gateway (gRPC).
+      required: true
+    - name: memoryLimitPercent
+      type: int
+      description: Share of the host's memory that the collector may use.
+      default: 50
+      min: 5
+      max: 90
+    - name: queueMiB
+      type: int
+      description: Data that waits on disk for the gateway, per signal. A full queue refuses new data.
+      default: 256
+      min: 32
+    - name: logFilesEnabled
+      type: bool
+      description: Whether the fragment log-files applies.
+      default: true
+    - name: logFilesInclude
+      type: list
+      description: Glob patterns of the files to follow.
+      default: [logs/*.log, logs/audit.log.*]
+    - name: logFilesExclude
+      type: list
+      description: Glob patterns of files to skip, for the whole path, such as **/debug.log.
+      default: []
+    - name: logFilesArchives
+      type: list
+      description: Compressed files, which are skipped too. Windows needs the backslash.
+      default: ['**/*.{gz,bz2,xz,zst,lz4,zip}', '**\*.{gz,zip}']
+    - name: logFilesStartAt
+      type: string
+      description: Where to start in files that exist at the first start.
+      default: end
+      enum: [end, beginning]
+    - name: logFilesStateDirectory
+      type: string
+      description: Directory for the read positions; empty for the shared state directory.
+      default: ""
+    - name: otlpHttpEnabled
+      type: bool
+      description: Whether the fragment otlp-http applies.
+      default: true
+    - name: otlpHttpEndpoint
+      type: string
+      description: Base URL, without /v1/traces or the like.
+      default: https://otlp.example.com:4318
+      pattern: (https?://|\$\{)\S+
+    - name: otlpHttpLogin
+      type: bool
+      description: Send an Authorization header.
+      default: false
+    - name: otlpHttpQueueMiB
+      type: int
+      description: Data that waits on disk, per signal. A full queue refuses new data.
+      default: 256
+      min: 32
+    - name: otlpHttpMaxRequestBytes
+      type: int
+      description: Larger requests are split. A single record above this size is dropped.
+      default: 4000000
+      min: 262144
+    - name: otlpHttpParallelRequests
+      type: int
+      description: Requests in flight, per signal. 1 keeps metrics in order, as Prometheus requires, and also limits logs and traces to one request per round trip. A busy gateway may need the collector's default of 10.
+      default: 1
+      min: 1
+  config:
+    extensions:
+      # Queues and read positions. Without the variable they are in a directory that the installers and
+      # the chart make writable; on Linux, below the supervisor's working directory.
+      file_storage/state:
+        directory: >-
+          ${env:MYRIARCH_STATE_DIRECTORY:-
+          [[- if eq (attrOr "os.type" "") "windows" ]]C:\ProgramData\Myriarch\data\supervisor\
+          [[- else if hasAttr "k8s.pod.name" ]]/data/
+          [[- end ]]collector-state}
+        create_directory: true
+        # Sets some corrupt files aside. On Linux hosts, the updater does so for the others.
+        recreate: true
+    receivers:
+      otlp:
+        protocols:
+          grpc:
+            endpoint: 127.0.0.1:4317
+    processors:
+      memory_limiter:
+        check_interval: 1s
+        # Quote templates; an expression alone keeps its type, here a number.
+        limit_percentage: "[[ .params.memoryLimitPercent ]]"
+      # Sets host.name unless the sender has. The collector reads the name on its host, so that all hosts
+      # share one configuration; "extract" removes the line feed at the end of the file.
+      resource/host:
+        attributes:
+          - {key: own_host, action: upsert, value: "${env:K8S_NODE_NAME:-${file:/proc/sys/kernel/hostname}}"}
+          - {key: own_host, action: extract, pattern: '(?P<own_host>\S+)'}
+          - {key: host.name, action: insert, from_attribute: own_host}
+          - {key: own_host, action: delete}
+      # Backends such as Prometheus identify an application by service.instance.id. Without one, its metrics
+      # from all hosts would be one series.
+      transform/instance:
+        error_mode: ignore
+        metric_statements:
+          - context: resource
+            conditions:
+              - resource.attributes["service.instance.id"] == nil and resource.attributes["service.name"] != nil
+            statements:
+              - set(resource.attributes["service.instance.id"], resource.attributes["host.name"])
+    exporters:
+      # The queue's files are named after this ID: renaming it abandons what they hold.
+      otlp_grpc:
+        endpoint: "[[ .params.gatewayEndpoint ]]"
+        headers:
+          # Secrets stay out of Git: the collector reads this from its environment.
+          # The server can rotate a host secret: ${file:/etc/myriarch/collector-secrets/current/NAME}
+          Authorization: Bearer ${env:GATEWAY_TOKEN}
+        # Time for the largest request; one that times out is sent again.
+        timeout: 10s
+        # Retries until the gateway is back.
+        retry_on_failure:
+          max_elapsed_time: 0s
+        sending_queue:
+          # One request at a time for each signal: Prometheus rejects samples that arrive out of order.
+          num_consumers: 1
+          storage: file_storage/state
+          sizer: bytes
+          queue_size: "[[ mul .params.queueMiB 1048576 ]]"
+          # Batches are made from stored data. A batch processor would hold acknowledged data in memory.
+          batch:
+            sizer: bytes
+            flush_timeout: 1s
+            # Large, so that one request at a time is enough for a backlog or heavy traffic.
+            min_size: 3000000
+            # A gateway accepts 4 MiB by default.
+            max_size: 4000000
+      # No destination, and in no pipeline here. It gives processors a copy of each batch of log lines, so
+      # that a receiver's retry sends the original lines.
+      nop/copy-for-retry: {}
+    connectors:
+      forward/otlp: {}
+    service:
+      extensions: [file_storage/state]
+      pipelines:
+        traces:
+          receivers: [otlp]
+          processors: [memory_limiter, resource/host]
+          exporters: [otlp_grpc]
+        metrics:
+          receivers: [otlp]
+          processors: [memory_limiter, resource/host, transform/instance]
+          exporters: [otlp_grpc]
+        # Only senders that retry pass memory_limiter. A receiver of files or journals belongs in "logs":
+        # if it is stopped while its lines are refused, it skips them.
+        logs/otlp:
+          receivers: [otlp]
+          processors: [memory_limiter]
+          exporters: [forward/otlp]
+        logs:
+          receivers: [forward/otlp]
+          processors: [resource/host]
+          exporters: [otlp_grpc]
+  fragments:
+    # Log files: Follows log files, one record per line.
+    # From the catalogue entry log-files, tested end to end with a real collector.
+    # Needs: Read access to the files for the collector's user. On Debian and Ubuntu, the group
+    #   adm can read most of /var/log. The collector chart mounts the node's directories that
+    #   hostFolders lists.
+    - name: log-files
+      when: "[[ .params.logFilesEnabled ]]"
+      config:
+        receivers:
+          file_log/log-files:
+            include: "[[ .params.logFilesInclude ]]"
+            exclude: "[[ concat .params.logFilesExclude .params.logFilesArchives ]]"
+            start_at: "[[ .params.logFilesStartAt ]]"
+            include_file_path: true
+            # Keeps the read position across restarts.
+            storage: file_storage/state
+            # Waits while the pipeline refuses data, instead of skipping it.
+            retry_on_failure: {enabled: true, max_elapsed_time: 0s}
+      lists:
+        - path: service::pipelines::logs::receivers
+          add: [file_log/log-files]
+    - name: log-files.directory
+      when: "[[ and .params.logFilesEnabled (ne .params.logFilesStateDirectory \"\") ]]"
+      config:
+        extensions:
+          file_storage/log-files:
+            directory: "[[ .params.logFilesStateDirectory ]]"
+            create_directory: true
+        receivers:
+          file_log/log-files:
+            storage: file_storage/log-files
+      lists:
+        - path: service::extensions
+          add: [file_storage/log-files]
+    # OTLP over HTTP: Sends to a gateway or backend that accepts OTLP over HTTP.
+    # From the catalogue entry otlp-http, tested end to end with a real collector.
+    # Needs: For Prometheus itself: its flag --web.enable-otlp-receiver (before 3.0,
+    #   --enable-feature=otlp-write-receiver), an endpoint that ends in /api/v1/otlp, and
+    #   --pipeline metrics. Debian's package lacks this receiver.
+    # Needs: If the metrics end in Prometheus: storage.tsdb.out_of_order_time_window, as long as
+    #   your longest outage. Without it, Prometheus rejects what arrives late through a second
+    #   gateway, or after a collector restarts with a backlog.
+    # Needs: With authentication, the whole Authorization header, such as "Bearer ...", in the
+    #   variable OTLP_HTTP_AUTHORIZATION.
+    - name: otlp-http
+      when: "[[ .params.otlpHttpEnabled ]]"
+      config:
+        exporters:
+          otlp_http/otlp-http:
+            endpoint: "[[ .params.otlpHttpEndpoint ]]"
+            # Retries until the backend is back.
+            retry_on_failure:
+              max_elapsed_time: 0s
+            # The queue's files are named after the exporter's ID: renaming it abandons what they hold.
+            sending_queue:
+              storage: file_storage/state
+              sizer: bytes
+              queue_size: "[[ mul .params.otlpHttpQueueMiB 1048576 ]]"
+              batch:
+                sizer: bytes
+                flush_timeout: 1s
+                min_size: "[[ div (mul .params.otlpHttpMaxRequestBytes 3) 4 ]]"
+                max_size: "[[ .params.otlpHttpMaxRequestBytes ]]"
+              num_consumers: "[[ .params.otlpHttpParallelRequests ]]"
+      lists:
+        - path: service::pipelines::traces::exporters
+          add: [otlp_http/otlp-http]
+        - path: service::pipelines::metrics::exporters
+          add: [otlp_http/otlp-http]
+        - path: service::pipelines::logs::exporters
+          add: [otlp_http/otlp-http]
+    - name: otlp-http.login
+      when: "[[ and .params.otlpHttpEnabled .params.otlpHttpLogin ]]"
+      config:
+        exporters:
+          otlp_http/otlp-http:
+            headers:
+              Authorization: ${env:OTLP_HTTP_AUTHORIZATION}
