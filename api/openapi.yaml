@@ -9,10 +9,7 @@ info:
     the server's records and the web UI's types are generated from this file.
 
     Send a response's `ETag` as `If-None-Match` to get 304 if nothing changed. Lists that can grow
-    while you page through them take `after`, the ID of the last entry you have. A `deprecated`
-    operation returns the `Deprecation` header (RFC 9745) and remains for at least a year.
-    `x-alias-of` names the replacement of a deprecated alias. With the header
-    `Prefer: deprecated-fields=omit`, responses omit all alias fields, including the required ones.
+    while you page through them take `after`, the ID of the last entry you have.
 
     Callers can be limited to fleets. For them, operations marked `x-fleet-scoped` behave as if other
     fleets did not exist. All other operations return 403, except that read-only ones are open to
@@ -64,27 +61,6 @@ paths:
           schema: {type: boolean}
       responses:
         "302": {description: Redirect to the provider}
-        default: {$ref: "#/components/responses/Problem"}
-    post:
-      operationId: passwordLogin
-      x-permission: public
-      x-max-body: 8192
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: "POST /auth/bootstrap-login, POST /auth/dev-login"
-      tags: [auth]
-      summary: Sign in with a username and password
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/LoginRequest"}
-      responses:
-        "200":
-          description: Signed in; the session cookie is set
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/Me"}
         default: {$ref: "#/components/responses/Problem"}
   /auth/callback:
     get:
@@ -445,7 +421,7 @@ paths:
         - {$ref: "#/components/parameters/attr"}
         - name: sort
           in: query
-          description: A field, with a leading dash for descending; state, healthState and syncState put the worst first. hostName is a deprecated alias of hostname
+          description: A field, with a leading dash for descending; state, healthState and syncState put the worst first
           schema: {type: string, default: hostname}
         - name: after
           in: query
@@ -454,9 +430,6 @@ paths:
         - {$ref: "#/components/parameters/format"}
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/offset"}
-        - {$ref: "#/components/parameters/osType"}
-        - {$ref: "#/components/parameters/page"}
-        - {$ref: "#/components/parameters/pageSize"}
       responses:
         "200":
           description: One page, or all of them as a file
@@ -496,13 +469,9 @@ paths:
                       tier: edge
                     hasUpdater: false
                     cause: 'configuration failed: failed to start "otlp" receiver: listen tcp 127.0.0.1:4317: bind: address already in use'
-                    hostName: ber-pos-01
-                    updaterLinked: false
                 total: 4
                 limit: 1
                 offset: 0
-                page: 1
-                pageSize: 1
             text/csv:
               schema: {type: string}
             application/x-ndjson:
@@ -534,7 +503,6 @@ paths:
         - {$ref: "#/components/parameters/updater"}
         - {$ref: "#/components/parameters/os"}
         - {$ref: "#/components/parameters/attr"}
-        - {$ref: "#/components/parameters/osType"}
       responses:
         "200":
           description: Counts; each dimension ignores its own filter
@@ -3956,96 +3924,6 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/HelmCommand"}
         default: {$ref: "#/components/responses/Problem"}
-  # Deprecated aliases.
-  /auth/options:
-    get:
-      operationId: getLoginOptions
-      x-permission: public
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: "GET /auth/config"
-      tags: [auth]
-      summary: List the sign-in methods
-      responses:
-        "200":
-          description: The ways that this server offers
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/LoginOptions"}
-        default: {$ref: "#/components/responses/Problem"}
-  /me:
-    get:
-      operationId: getMeDeprecated
-      x-permission: read
-      x-fleet-scoped: true
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: "GET /auth/me"
-      tags: [auth]
-      summary: Get the caller
-      responses:
-        "200":
-          description: The caller
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/Me"}
-        default: {$ref: "#/components/responses/Problem"}
-  /stats:
-    get:
-      operationId: getStats
-      x-permission: read
-      x-fleet-scoped: true
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: "GET /stats/overview"
-      tags: [agents]
-      summary: Get counts of agents and fleets
-      responses:
-        "200":
-          description: Counts
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/Stats"}
-        default: {$ref: "#/components/responses/Problem"}
-  /agents/{id}/config/{which}:
-    get:
-      operationId: getAgentConfig
-      x-permission: read
-      x-fleet-scoped: true
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: "GET /agents/{id}/effective-config, GET /agents/{id}/desired-config"
-      tags: [agents]
-      summary: Get a configuration of an agent
-      parameters:
-        - {$ref: "#/components/parameters/agentId"}
-        - name: which
-          in: path
-          required: true
-          schema: {type: string, enum: [assigned, desired, effective]}
-      responses:
-        "200":
-          description: The configuration
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/AgentConfig"}
-        default: {$ref: "#/components/responses/Problem"}
-  /agents/{id}/actions/re-enroll:
-    post:
-      operationId: reEnrollAgent
-      x-permission: enrollment:manage
-      x-fleet-scoped: true
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: "POST /agents/{id}/actions/reenroll"
-      tags: [agents]
-      summary: Let an agent enroll with another credential
-      parameters:
-        - {$ref: "#/components/parameters/agentId"}
-        - {$ref: "#/components/parameters/idempotencyKey"}
-      responses:
-        "202": {description: The agent waits for its new credential}
-        default: {$ref: "#/components/responses/Problem"}
 components:
   securitySchemes:
     session:
@@ -4259,27 +4137,6 @@ components:
       in: query
       description: key=value; OR inside one key, AND between keys
       schema: {type: array, items: {type: string}}
-    osType:
-      name: osType
-      in: query
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: os
-      schema: {type: array, items: {type: string}}
-    page:
-      name: page
-      in: query
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: offset
-      schema: {type: integer, minimum: 1, maximum: 1000000, default: 1}
-    pageSize:
-      name: pageSize
-      in: query
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: limit
-      schema: {type: integer, minimum: 1, maximum: 200, default: 50}
   schemas:
     Problem:
       type: object
@@ -4485,8 +4342,7 @@ components:
     SystemInfo:
       type: object
       required:
-        [version, replicaId, replicas, publicUrl, opampEndpoint, database, startedAt, readOnly,
-         opampUrl]
+        [version, replicaId, replicas, publicUrl, opampEndpoint, database, startedAt, readOnly]
       properties:
         version: {type: string}
         commit:
@@ -4506,13 +4362,9 @@ components:
           type: string
           format: date-time
           description: Of the replica that responds; absent where a proxy terminates TLS
-        opampUrl:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: opampEndpoint}
     Replica:
       type: object
-      required:
-        [id, version, startedAt, lastHeartbeatAt, isLeader, connections, leader, heartbeatAt]
+      required: [id, version, startedAt, lastHeartbeatAt, isLeader, connections]
       properties:
         id: {type: string}
         version: {type: string}
@@ -4520,12 +4372,6 @@ components:
         lastHeartbeatAt: {type: string, format: date-time}
         isLeader: {type: boolean}
         connections: {type: integer, description: "Agent connections; only those in the caller's fleets if the caller is limited"}
-        leader:
-          {type: boolean,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: isLeader}
-        heartbeatAt:
-          {type: string, format: date-time,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: lastHeartbeatAt}
     DatabaseInfo:
       type: object
       required: [ok, serverVersion, migrationVersion, readOnly]
@@ -4750,7 +4596,7 @@ components:
 
     AgentSummaryPage:
       type: object
-      required: [items, total, limit, offset, page, pageSize]
+      required: [items, total, limit, offset]
       properties:
         items:
           type: array
@@ -4765,18 +4611,12 @@ components:
           description: |
             Number of collectors whose components a search could not check, because Git does not configure them.
             It counts only those that the other terms and filters leave open. Only on the first page; absent if there are none.
-        page:
-          {type: integer,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: offset}
-        pageSize:
-          {type: integer,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: limit}
     AgentSummary:
       type: object
       required:
         [id, kind, hostname, serviceName, version, outdated, osType, arch, status, health,
          configSync, configProof, state, healthState, syncState, updater, site, labels, hasUpdater,
-         firstSeenAt, hostName, updaterLinked]
+         firstSeenAt]
       properties:
         id: {type: string, format: uuid}
         kind: {type: string, enum: [collector, read_only_collector, updater, bridge, sdk, unknown]}
@@ -4849,21 +4689,11 @@ components:
           description: Whether the agent has an updater; always false for agents other than collectors
         cause: {type: string, description: "One-line status summary"}
         revisionStatus: {$ref: "#/components/schemas/RevisionStatus"}
-        hostName:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: hostname}
-        fleet:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleetName}
-        updaterLinked:
-          {type: boolean,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: hasUpdater}
     AgentDetail:
       type: object
       required:
         [agent, summary, configSync, outdated, capabilityNames, activeRolloutTargets, proof,
-         actions, identifyingAttributes, nonIdentifyingAttributes, labels, capabilities, connection,
-         config, createdAt]
+         actions]
       properties:
         agent: {$ref: "#/components/schemas/Agent"}
         summary:
@@ -4909,42 +4739,6 @@ components:
         configFailure: {$ref: "#/components/schemas/ConfigFailure"}
         advice: {$ref: "#/components/schemas/Advice"}
         revisionChoice: {$ref: "#/components/schemas/RevisionChoice"}
-        identifyingAttributes:
-          {type: object, additionalProperties: {type: string},
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: agent.identifyingAttributes}
-        nonIdentifyingAttributes:
-          {type: object, additionalProperties: {type: string},
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: agent.nonIdentifyingAttributes}
-        labels:
-          {type: object, additionalProperties: {type: string},
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: agent.labels}
-        capabilities:
-          {type: array, items: {type: string},
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: capabilityNames}
-        connection:
-          {$ref: "#/components/schemas/DeprecatedAgentConnection",
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: agent.connection}
-        health:
-          {$ref: "#/components/schemas/DeprecatedAgentHealth",
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: agent.health}
-        config:
-          {$ref: "#/components/schemas/AgentConfigState",
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: "agent.assignment, agent.remoteConfig, proof"}
-        components:
-          {type: object, additionalProperties: {type: array, items: {type: string}},
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: "GET /agents/{id}/components"}
-        packages:
-          {$ref: "#/components/schemas/AgentPackages",
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: agent.packageStatus}
-        updater:
-          {$ref: "#/components/schemas/AgentLink",
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: linkedAgent}
-        collector:
-          {$ref: "#/components/schemas/AgentLink",
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: linkedAgent}
-        createdAt:
-          {type: string, format: date-time,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: agent.firstSeenAt}
     ConfigFailure:
       type: object
       description: Why the desired configuration is marked as failed; it outlasts the supervisor's rollback
@@ -5376,7 +5170,7 @@ components:
           description: Pass as before to get the next page; 0 on the last page
     AgentEvent:
       type: object
-      required: [id, agentId, time, type, severity, message, at, text]
+      required: [id, agentId, time, type, severity, message]
       properties:
         id: {type: integer, format: int64}
         agentId: {type: string, format: uuid}
@@ -5388,12 +5182,6 @@ components:
           type: object
           description: Further values; the keys depend on the kind of event
           additionalProperties: true
-        at:
-          {type: string, format: date-time,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: time}
-        text:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: message}
     FlowSignalTotals:
       type: object
       description: Items (log records, data points, spans or profile samples) per second
@@ -5842,7 +5630,7 @@ components:
       description: Values with their agent counts, most common first
       required:
         [total, status, health, kinds, versions, fleets, osTypes, siteTypes, countries, configSync,
-         configProof, states, healthStates, syncStates, causes, updaters, dimensions]
+         configProof, states, healthStates, syncStates, causes, updaters]
       properties:
         total: {type: integer, format: int64, description: Number of agents}
         status: {type: array, items: {$ref: "#/components/schemas/FacetCount"}}
@@ -5861,9 +5649,6 @@ components:
         causes: {type: array, items: {$ref: "#/components/schemas/FacetCount"}}
         updaters: {type: array, items: {$ref: "#/components/schemas/FacetCount"}}
         warnings: {type: array, items: {type: string}, description: Probable mistakes in the search; absent if there are none}
-        dimensions:
-          {type: array, items: {$ref: "#/components/schemas/Facet"},
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: "status, health, kinds, versions, fleets, configSync, configProof, osTypes, siteTypes, countries"}
     WorkloadList:
       type: object
       required: [items, total]
@@ -5909,53 +5694,13 @@ components:
           items: {$ref: "#/components/schemas/FleetSummary"}
     FleetSummary:
       type: object
-      required:
-        [fleet, status, name, displayName, description, priority, blueprint, selector, members,
-         sync, file, line]
+      required: [fleet, status]
       properties:
         fleet: {$ref: "#/components/schemas/Fleet"}
         status: {$ref: "#/components/schemas/FleetStatus"}
-        name:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.name}
-        displayName:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.displayName}
-        description:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.description}
-        priority:
-          {type: integer,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.priority}
-        blueprint:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.blueprint}
-        distribution:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.collector.distribution}
-        version:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.collector.version}
-        selector:
-          {type: array, items: {type: string},
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.conditions}
-        members:
-          {type: integer, format: int64,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: status.agents.total}
-        sync:
-          {type: array, items: {$ref: "#/components/schemas/FacetCount"},
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: status.agents.sync}
-        file:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.source.path}
-        line:
-          {type: integer,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.source.line}
     FleetDetail:
       type: object
-      required:
-        [fleet, status, blueprintChain, configPolicy, versionPolicy, issues, name, displayName,
-         description, priority, blueprint, selector, members, sync, file, line]
+      required: [fleet, status, blueprintChain, configPolicy, versionPolicy, issues]
       properties:
         fleet: {$ref: "#/components/schemas/Fleet"}
         status: {$ref: "#/components/schemas/FleetStatus"}
@@ -5966,42 +5711,6 @@ components:
           type: array
           description: The fleet's issues in the latest revision
           items: {$ref: "#/components/schemas/GitOpsIssue"}
-        name:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.name}
-        displayName:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.displayName}
-        description:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.description}
-        priority:
-          {type: integer,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.priority}
-        blueprint:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.blueprint}
-        distribution:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.collector.distribution}
-        version:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.collector.version}
-        selector:
-          {type: array, items: {type: string},
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.conditions}
-        members:
-          {type: integer, format: int64,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: status.agents.total}
-        sync:
-          {type: array, items: {$ref: "#/components/schemas/FacetCount"},
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: status.agents.sync}
-        file:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.source.path}
-        line:
-          {type: integer,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: fleet.source.line}
     Fleet:
       type: object
       description: The fleet as Git declares it
@@ -7653,15 +7362,6 @@ components:
           type: object
           description: Object counts by kind in the active revision
           additionalProperties: {type: integer}
-        appliedRevision:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: appliedCommit.sha}
-        latestRevision:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: latestCommit.sha}
-        checkedAt:
-          {type: string, format: date-time,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: lastSyncAt}
     GitOpsCommit:
       type: object
       required: [sha, author, message, time]
@@ -8252,7 +7952,7 @@ components:
         offset: {type: integer, description: Number of items before this page}
     GitOpsSync:
       type: object
-      required: [id, at, result, changedObjects, errors, warnings, message, revision]
+      required: [id, at, result, changedObjects, errors, warnings, message]
       properties:
         id: {type: integer, format: int64}
         at: {type: string, format: date-time}
@@ -8268,9 +7968,6 @@ components:
         errors: {type: integer, description: Number of validation errors}
         warnings: {type: integer, description: Number of validation warnings}
         message: {type: string}
-        revision:
-          {type: string,
-           deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: commit.sha}
     TokenRevocationRequest:
       type: object
       properties:
@@ -9629,174 +9326,3 @@ components:
         name: {type: string}
         sha256: {type: string}
         size: {type: integer, format: int64, description: In bytes}
-    # Schemas of deprecated aliases.
-    LoginOptions:
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: AuthConfigInfo
-      type: object
-      required: [password, oidc]
-      properties:
-        password: {type: boolean, description: User name and password are accepted}
-        oidc: {type: boolean, description: A sign-in page of an identity provider is there}
-    LoginRequest:
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: BootstrapLoginRequest
-      type: object
-      required: [username, password]
-      properties:
-        username: {type: string, maxLength: 200}
-        password: {type: string, format: password, maxLength: 1000}
-    Stats:
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: OverviewStats
-      type: object
-      required: [agents, facets, fleets, gitops]
-      properties:
-        agents: {type: integer, format: int64}
-        facets: {$ref: "#/components/schemas/AgentFacets"}
-        fleets:
-          type: array
-          items: {$ref: "#/components/schemas/FleetStats"}
-        gitops: {$ref: "#/components/schemas/GitOpsSyncStatus"}
-    FleetStats:
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: FleetCounts
-      type: object
-      required: [name, members, sync]
-      properties:
-        name: {type: string, description: Empty for the agents without a fleet}
-        members: {type: integer, format: int64}
-        sync:
-          type: array
-          items: {$ref: "#/components/schemas/FacetCount"}
-    DeprecatedAgentConnection:
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: AgentConnection
-      type: object
-      required: [online]
-      properties:
-        online: {type: boolean}
-        replica: {type: string}
-        transport: {type: string, enum: [websocket, http]}
-        remoteAddress: {type: string}
-        connectedAt: {type: string, format: date-time}
-        disconnectedAt: {type: string, format: date-time}
-        cause: {type: string, enum: [agent, network, replica_stopped, replica_lost]}
-        lastSeenAt: {type: string, format: date-time}
-    DeprecatedAgentHealth:
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: AgentHealth
-      type: object
-      required: [healthy, at, tree]
-      properties:
-        healthy: {type: boolean}
-        at: {type: string, format: date-time}
-        tree:
-          type: object
-          description: healthy, status, lastError, startTime, statusTime, components
-          additionalProperties: true
-    AgentConfigState:
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: AgentAssignment
-      type: object
-      required: [sync, proof, error]
-      properties:
-        sync: {type: string, enum: [none, in_sync, pending, failed, drift]}
-        assignedHash: {type: string}
-        desiredHash: {type: string}
-        failedHash: {type: string}
-        effectiveHash: {type: string}
-        effectiveAt: {type: string, format: date-time}
-        reportedHash: {type: string}
-        reportedStatus: {type: string, enum: [unset, applied, applying, failed]}
-        reportedError: {type: string}
-        reportedAt: {type: string, format: date-time}
-        assignedAt: {type: string, format: date-time}
-        proof:
-          type: string
-          enum: [unknown, verified, left_out, differs]
-          description: |
-            Whether the reported effective configuration is what is offered: verified when every
-            value of the offer is in the report, left_out when nothing differs but collectors left
-            values out that are not known for it, differs when values or pipelines do.
-        proofDifferences: {type: array, items: {$ref: "#/components/schemas/ConfigDifference"}}
-        proofLeftOut: {type: array, items: {type: string}, description: Paths of the offer}
-        error: {type: string, description: "Why nothing, or an older configuration, is assigned"}
-    AgentPackages:
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: PackageStatuses
-      type: object
-      description: Package statuses that the agent reports
-      required: [error, packages]
-      properties:
-        offeredHash: {type: string, description: Hash of all packages that it was offered last}
-        error: {type: string, description: "About the offer as a whole, empty when there is none"}
-        packages: {type: array, items: {$ref: "#/components/schemas/AgentPackage"}}
-    AgentPackage:
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: PackageStatus
-      type: object
-      required: [name, version, offeredVersion, status, error]
-      properties:
-        name: {type: string, description: Empty for the agent itself}
-        version: {type: string, description: "What it has, empty when that is nothing"}
-        hash: {type: string}
-        offeredVersion: {type: string}
-        offeredHash: {type: string}
-        status:
-          type: string
-          enum: [installed, install_pending, installing, install_failed, downloading]
-        error: {type: string}
-        downloadPercent: {type: integer, minimum: 0, maximum: 100}
-    AgentLink:
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: AgentSummary
-      type: object
-      description: The updater of a collector, or the collector of an updater
-      required: [id, hostName, version, status, active]
-      properties:
-        id: {type: string, format: uuid}
-        hostName: {type: string}
-        version: {type: string}
-        status: {type: string, enum: [online, offline]}
-        active:
-          type: boolean
-          description: |
-            Whether the updater is the one that is offered the packages of the collector; another one
-            that is linked as well may be
-    AgentConfig:
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: ConfigDocument
-      type: object
-      required: [which, hash, contentType, body]
-      properties:
-        which: {type: string, enum: [assigned, desired, effective]}
-        hash: {type: string}
-        contentType: {type: string}
-        body: {type: string}
-    Facet:
-      deprecated: true
-      x-deprecated-since: "2026-12-26"
-      x-alias-of: AgentFacets
-      type: object
-      required: [name, values]
-      properties:
-        name:
-          type: string
-          enum:
-            [status, health, kind, version, fleet, configSync, configProof, osType, site.type,
-             site.country]
-        values:
-          type: array
-          items: {$ref: "#/components/schemas/FacetCount"}

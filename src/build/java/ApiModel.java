@@ -13,7 +13,6 @@ record ApiModel(List<Operation> operations, List<Schema> schemas) {
             String permission,
             boolean isFleetScoped,
             boolean isForHosts,
-            String deprecatedSince,
             int maxBodyBytes,
             List<Parameter> query,
             Optional<String> result) {}

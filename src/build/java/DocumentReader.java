@@ -17,7 +17,7 @@ final class DocumentReader {
         Node document = new Node("document", load(yaml));
         Node components = document.child("components");
         Node schemas = components.child("schemas");
-        List<String> names = schemas.keysWithoutAliases();
+        Set<String> names = schemas.map().keySet();
         TypeReader types = new TypeReader(Set.copyOf(names));
         List<ApiModel.Schema> records = new ArrayList<>();
         for (String name : names) {
@@ -45,9 +45,6 @@ final class DocumentReader {
                 if (!METHODS.contains(method)) {
                     throw new DocumentException(
                             where, "is not a method; parameters belong into the operations");
-                }
-                if (path.child(method).named(where).isAlias()) {
-                    continue;
                 }
                 ApiModel.Operation operation =
                         operation(
@@ -88,7 +85,6 @@ final class DocumentReader {
                 permission,
                 node.flag("x-fleet-scoped"),
                 isForHosts(node, permission),
-                deprecatedSince(node),
                 maxBodyBytes(node),
                 query(node, components, types),
                 result(node, components, types));
@@ -107,18 +103,6 @@ final class DocumentReader {
         return operation.flag("x-for-hosts");
     }
 
-    /** A date, because callers are told; empty for what is not deprecated. */
-    private static String deprecatedSince(Node operation) {
-        String date = operation.optionalText("x-deprecated-since").orElse("");
-        boolean isDate = date.matches("\\d{4}-\\d\\d-\\d\\d");
-        if (operation.flag("deprecated") ? !isDate : !date.isEmpty()) {
-            throw new DocumentException(
-                    operation.where(),
-                    "deprecated: true goes with x-deprecated-since: \"YYYY-MM-DD\"");
-        }
-        return date;
-    }
-
     /** A little for an operation without a body: some clients send an empty object. */
     private static int maxBodyBytes(Node operation) {
         boolean hasBody = operation.optional("requestBody").isPresent();
@@ -135,7 +119,7 @@ final class DocumentReader {
         List<ApiModel.Parameter> parameters = new ArrayList<>();
         for (Node entry : operation.list("parameters")) {
             Node parameter = resolve(entry, components, "parameter");
-            if (parameter.text("in").equals("query") && !parameter.isAlias()) {
+            if (parameter.text("in").equals("query")) {
                 parameters.add(types.parameter(parameter));
             }
         }
@@ -194,19 +178,6 @@ final class DocumentReader {
                 return checked;
             }
             throw new DocumentException(where, "must be a mapping");
-        }
-
-        /** Package app.alias serves what has x-alias-of; nothing is generated for it. */
-        boolean isAlias() {
-            boolean alias = optionalText("x-alias-of").isPresent();
-            if (alias && deprecatedSince(this).isEmpty()) {
-                throw new DocumentException(where, "x-alias-of goes with deprecated: true");
-            }
-            return alias;
-        }
-
-        List<String> keysWithoutAliases() {
-            return map().keySet().stream().filter(key -> !child(key).isAlias()).toList();
         }
 
         Optional<Node> optional(String key) {

@@ -36,8 +36,6 @@ final class OperationSource {
                 .append(",\n            ")
                 .append(operation.isForHosts())
                 .append(",\n            ")
-                .append(Java.quote(operation.deprecatedSince()))
-                .append(",\n            ")
                 .append(operation.maxBodyBytes())
                 .append(",\n            List.of(");
         String separator = "\n                    ";
@@ -87,7 +85,6 @@ final class OperationSource {
             // Generated from api/openapi.yaml; changes are lost.
             package dev.myriarch.platform.gen;
 
-            import java.time.Instant;
             import java.util.List;
             import java.util.Optional;
 
@@ -105,7 +102,6 @@ final class OperationSource {
                 private final String permission;
                 private final boolean isFleetScoped;
                 private final boolean isForHosts;
-                private final String deprecatedSince;
                 private final int maxBodyBytes;
                 private final List<Parameter> query;
 
@@ -116,7 +112,6 @@ final class OperationSource {
                         String permission,
                         boolean isFleetScoped,
                         boolean isForHosts,
-                        String deprecatedSince,
                         int maxBodyBytes,
                         List<Parameter> query) {
                     this.method = method;
@@ -125,7 +120,6 @@ final class OperationSource {
                     this.permission = permission;
                     this.isFleetScoped = isFleetScoped;
                     this.isForHosts = isForHosts;
-                    this.deprecatedSince = deprecatedSince;
                     this.maxBodyBytes = maxBodyBytes;
                     this.query = query;
                 }
@@ -160,13 +154,6 @@ final class OperationSource {
                 /** Whether hosts call it, which decides the listeners that serve it. */
                 public boolean isForHosts() {
                     return isForHosts;
-                }
-
-                /** When callers were told first to use something else; empty: they are not. */
-                public Optional<Instant> deprecatedSince() {
-                    return deprecatedSince.isEmpty()
-                            ? Optional.empty()
-                            : Optional.of(Instant.parse(deprecatedSince + "T00:00:00Z"));
                 }
 
                 /** Largest request body. */

@@ -54,7 +54,7 @@ final class TypeReader {
             }
         }
         List<ApiModel.Property> list = new ArrayList<>();
-        for (String property : properties.keysWithoutAliases()) {
+        for (String property : names) {
             DocumentReader.Node child =
                     properties.child(property).named(node.where() + ", property " + property);
             checkName(property, child);

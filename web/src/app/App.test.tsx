@@ -118,9 +118,9 @@ describe('the application', () => {
 
   async function openStoppedByServer(restoreHold: boolean) {
     const api = await startApi();
-    const stats = (await (await fetch('/api/v1/stats')).json()) as Stats;
+    const stats = (await (await fetch('/api/v1/stats/overview')).json()) as Stats;
     const readOnly = { enabled: true, by: 'system', reason: 'restore', restoreHold };
-    api.override('/stats', {
+    api.override('/stats/overview', {
       status: 200,
       body: { ...stats, server: { ...stats.server, readOnly } },
     });

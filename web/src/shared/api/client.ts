@@ -94,7 +94,7 @@ export async function get<P extends PathsWith<'get'>>(
     options.query as Record<string, QueryValue> | undefined,
   );
   const init: RequestInit = {
-    headers: { accept: 'application/json', prefer: 'deprecated-fields=omit' },
+    headers: { accept: 'application/json' },
   };
   if (options.signal) init.signal = options.signal;
   const response = await send(url, init, PUBLIC.has(pattern));

@@ -34,7 +34,7 @@ final class Layers {
                     parts("opamp", "throttle wire decision spi session ."),
                     parts(
                             "app",
-                            "alias serverconfig observe settings restore module hold server setup cli dev ."),
+                            "serverconfig observe settings restore module hold server setup cli dev ."),
                     parts(
                             "myrctl",
                             "report remote adopt inventory mcp cli helm view collector distribution syslog pipeline fix declare repo recovery server edit verify ."),

@@ -16,8 +16,6 @@ paths:
     delete:
       operationId: deleteSample
       x-permission: samples:delete
-      deprecated: true
-      x-deprecated-since: "2026-12-17"
       parameters:
         - name: id
           in: path

@@ -1,6 +1,5 @@
 package dev.myriarch.week;
 
-import dev.myriarch.app.alias.metrics.MetricAliases;
 import dev.myriarch.app.module.AuthCapability;
 import dev.myriarch.app.module.Cluster;
 import dev.myriarch.app.module.Core;
@@ -89,7 +88,7 @@ final class Leader implements AutoCloseable {
                         config,
                         lifecycle,
                         clock);
-        var metrics = new MetricRegistry(MetricAliases::expand);
+        var metrics = new MetricRegistry();
         var cluster = new Cluster(bus, new AlwaysLeader(), () -> true, () -> {});
         core =
                 Core.create(

@@ -62,9 +62,6 @@ public final class ServerConfigCommand {
                                 + " checked with that service's user, secrets and variables.")
         private boolean currentUser;
 
-        @Option(names = "--files", description = "Deprecated: files are checked by default.")
-        private boolean files;
-
         @Spec private @Nullable CommandSpec spec;
 
         @Override
@@ -73,15 +70,6 @@ public final class ServerConfigCommand {
                     Optional.ofNullable(config)
                             .or(() -> defaultFile(System.getenv(), SettingsDatabase.installed()));
             CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
-            if (files && skipFiles) {
-                throw new CommandLine.ParameterException(
-                        commandLine, "use either --files or --skip-files, not both");
-            }
-            if (files) {
-                commandLine
-                        .getOut()
-                        .println("WARNING: --files is deprecated; files are checked by default");
-            }
             SettingsCheck check = new SettingsCheck(System.getenv());
             SettingsCheck.Report report =
                     skipFiles || currentUser
@@ -89,10 +77,11 @@ public final class ServerConfigCommand {
                             : check.asServer(file);
             report.warnings().forEach(each -> commandLine.getOut().println(line("WARNING", each)));
             report.errors().forEach(each -> commandLine.getErr().println(line("ERROR", each)));
+            String name = file.map(Path::toString).orElse("what the variables say");
             if (!report.errors().isEmpty()) {
+                commandLine.getOut().println("FAILED: " + name + " is not valid");
                 return 1;
             }
-            String name = file.map(Path::toString).orElse("what the variables say");
             commandLine.getOut().println("OK: " + name + " is valid");
             return 0;
         }

@@ -1,6 +1,5 @@
 package dev.myriarch.app.dev;
 
-import dev.myriarch.app.alias.metrics.MetricAliases;
 import dev.myriarch.app.module.AuthCapability;
 import dev.myriarch.app.module.Cluster;
 import dev.myriarch.app.module.Core;
@@ -113,7 +112,7 @@ final class DevServer implements AutoCloseable {
                                         "demo repository",
                                         DemoRepository.in(
                                                 each.directory(), options.gitops().orElseThrow())));
-        MetricRegistry metrics = new MetricRegistry(MetricAliases::expand);
+        MetricRegistry metrics = new MetricRegistry();
         HttpMetrics requests = new HttpMetrics(metrics);
         DevCredentials generated = DevCredentials.in(options.state());
         DevCredentials credentials = credentials(generated, options.config(), resolver);

@@ -3,7 +3,6 @@ package dev.myriarch.app.server;
 import com.sun.net.httpserver.Filter;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import dev.myriarch.app.alias.api.ApiAliases;
 import dev.myriarch.app.hold.HoldApiFilter;
 import dev.myriarch.app.module.Capability;
 import dev.myriarch.app.module.Core;
@@ -25,7 +24,6 @@ import dev.myriarch.lib.http.filter.TraceFilter;
 import dev.myriarch.lib.http.net.PeerMemory;
 import dev.myriarch.lib.http.rest.ApiFilter;
 import dev.myriarch.lib.http.rest.ApiHandler;
-import dev.myriarch.lib.http.rest.RouteAliases;
 import dev.myriarch.lib.http.rest.Router;
 import dev.myriarch.lib.http.rest.RouterOptions;
 import dev.myriarch.lib.http.server.ThreadHttpServer;
@@ -39,7 +37,6 @@ import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.hold.pg.RestoreMonitor;
 import dev.myriarch.platform.system.api.ApiRoutes;
-import dev.myriarch.platform.system.api.DeprecationFilter;
 import dev.myriarch.platform.system.api.IdempotencyFilter;
 import dev.myriarch.platform.system.api.QueryCheck;
 import java.util.Arrays;
@@ -288,10 +285,7 @@ final class Endpoints {
                         .filter(route -> served.contains(route.operationId()))
                         .toList(),
                 handlers,
-                filters,
-                listener.audiences().contains(Audience.USERS)
-                        ? new ApiAliases()
-                        : RouteAliases.NONE);
+                filters);
     }
 
     private List<ApiFilter> apiFilters(AuthFilter auth) {
@@ -300,7 +294,6 @@ final class Endpoints {
                 new ApiPoolQuotaFilter(core.database()),
                 new AuditFilter(
                         new AuditLogPg(core.database()), core.clock(), IdempotencyFilter.REPLAYED),
-                new DeprecationFilter(),
                 new HoldApiFilter(auth, restore),
                 new KnownSecretsFilter(core::knownSecrets),
                 new QueryCheck(),

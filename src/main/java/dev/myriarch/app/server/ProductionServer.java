@@ -1,6 +1,5 @@
 package dev.myriarch.app.server;
 
-import dev.myriarch.app.alias.metrics.MetricAliases;
 import dev.myriarch.app.module.AuthCapability;
 import dev.myriarch.app.module.Cluster;
 import dev.myriarch.app.module.Core;
@@ -87,7 +86,7 @@ public final class ProductionServer implements AutoCloseable {
                         lifecycle,
                         clock);
         listeners.refuseUntilStarted();
-        MetricRegistry metrics = new MetricRegistry(MetricAliases::expand);
+        MetricRegistry metrics = new MetricRegistry();
         HttpMetrics requests = new HttpMetrics(metrics);
         PooledDatabase database =
                 database(config, resolver.pool(settings.replica()), lifecycle, clock);

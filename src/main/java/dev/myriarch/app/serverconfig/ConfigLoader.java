@@ -1,12 +1,9 @@
 package dev.myriarch.app.serverconfig;
 
-import dev.myriarch.app.alias.settings.SettingAlias;
-import dev.myriarch.app.alias.settings.SettingsUpgrade;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.settings.Decoding;
 import dev.myriarch.lib.settings.Environment;
 import dev.myriarch.lib.settings.FileChecks;
-import dev.myriarch.lib.settings.Problem;
 import dev.myriarch.lib.settings.SecretLocations;
 import dev.myriarch.lib.settings.Section;
 import dev.myriarch.lib.settings.Setting;
@@ -83,15 +80,9 @@ public final class ConfigLoader {
 
     private Decoded decode(String yaml) {
         SettingProblems problems = new SettingProblems();
-        SettingsUpgrade upgrade = upgrade(yaml);
-        upgrade.errors()
-                .forEach(note -> problems.add(note.name(), note.position(), note.message()));
-        Environment environment = ServerEnvironment.of(upgrade.variables());
-        SettingAlias.ALL.stream()
-                .filter(SettingAlias::hasVariable)
-                .forEach(alias -> environment.ignore(alias.name()));
+        Environment environment = ServerEnvironment.of(variables);
         Decoding decoding = new Decoding(environment, problems);
-        Section root = Section.root(decoding, layers(upgrade.file()));
+        Section root = Section.root(decoding, layers(root(yaml)));
         Config config = Config.decode(mode, root);
         root.reportUnknown();
         environment.reportUnknown(ServerEnvironment.PREFIX, problems);
@@ -100,21 +91,8 @@ public final class ConfigLoader {
             ProductionRules.check(config, problems);
             UnusedSettings.check(decoding.changed(), problems);
         }
-        problems.nameOrigins(upgrade::origin);
         problems.throwIfAny();
         return new Decoded(config, decoding);
-    }
-
-    /** One warning for each deprecated setting or variable in use. */
-    public List<Problem> deprecations(Optional<Path> file) {
-        return upgrade(file.map(SettingsYaml::read).orElse("")).warnings().stream()
-                .map(note -> new Problem(note.name(), note.position(), note.message()))
-                .toList();
-    }
-
-    private SettingsUpgrade upgrade(String yaml) {
-        return SettingsUpgrade.of(
-                root(yaml), variables, new ServerEnvironment(ServerEnvironment.of(variables)));
     }
 
     private static MappingNode root(String yaml) {

@@ -13,11 +13,9 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Settings for a start, where everything that is wrong becomes one line. */
 public final class ConfigFiles {
@@ -87,19 +85,10 @@ public final class ConfigFiles {
         return new ConfigLoader(Mode.PRODUCTION, System.getenv()).secrets(file);
     }
 
-    /**
-     * One warning for each deprecated setting or variable and each ambiguous value, in any mode.
-     */
-    private static List<Problem> warnings(Optional<Path> file) {
-        return Stream.concat(
-                        new ConfigLoader(Mode.PRODUCTION, System.getenv())
-                                .deprecations(file).stream(),
-                        SettingsYaml.warnings(file.map(SettingsYaml::read).orElse("")).stream())
-                .toList();
-    }
-
+    /** Logs a warning for each ambiguous value. */
     public static void logWarnings(Optional<Path> file) {
-        warnings(file).forEach(warning -> LOG.log(Level.WARNING, warning.toString()));
+        SettingsYaml.warnings(file.map(SettingsYaml::read).orElse(""))
+                .forEach(warning -> LOG.log(Level.WARNING, warning.toString()));
     }
 
     public static StartupException wrong(Optional<Path> file, ConfigException e) {

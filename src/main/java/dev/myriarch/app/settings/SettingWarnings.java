@@ -11,7 +11,6 @@ import dev.myriarch.lib.settings.DistributionTrust;
 import dev.myriarch.lib.settings.Problem;
 import dev.myriarch.lib.settings.SecretFile;
 import dev.myriarch.lib.settings.SecretLocations;
-import dev.myriarch.platform.auth.token.Tokens;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -47,7 +46,6 @@ public final class SettingWarnings {
         }
         if (files) {
             secrets.files().forEach(found::checkFile);
-            found.checkSignInToken(config.auth().bootstrapAdmin());
         }
         return List.copyOf(found.warnings);
     }
@@ -100,23 +98,6 @@ public final class SettingWarnings {
                 auth.apiTokenMaxTtl().isZero(),
                 "auth.apiTokenMaxTtl",
                 "is 0, so API tokens can be valid forever");
-    }
-
-    /** Release 0.1.0 reads an API token from this setting. */
-    private void checkSignInToken(AuthConfig.BootstrapAdmin admin) {
-        if (!admin.enabled() || admin.tokenFile().isEmpty()) {
-            return;
-        }
-        SecretFile file = admin.tokenFile().get();
-        try {
-            warnIf(
-                    Tokens.isApiToken(file.read().reveal()),
-                    file.setting(),
-                    "the file has an API token, but this setting is for one sign-in and neither"
-                            + " creates nor revokes API tokens; use auth.bootstrapAdmin.apiTokenFile");
-        } catch (ConfigException reportedElsewhere) {
-            // Resolving the settings reports a file that cannot be read.
-        }
     }
 
     private void checkAgents(Config config) {

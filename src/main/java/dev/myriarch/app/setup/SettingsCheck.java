@@ -72,7 +72,6 @@ public record SettingsCheck(Map<String, String> variables) {
         List<Problem> warnings = new ArrayList<>();
         try {
             String text = file.map(SettingsYaml::read).orElse("");
-            warnings.addAll(loader().deprecations(file));
             warnings.addAll(SettingsYaml.warnings(text));
             String stored =
                     file.map(SettingsDirectory::of)

@@ -1,12 +1,10 @@
 package dev.myriarch.lib.metrics;
 
 import dev.myriarch.lib.base.GoFloat;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.DoubleSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -24,18 +22,8 @@ public final class MetricRegistry {
     private static final Pattern LABEL = Pattern.compile("[a-z][a-z0-9_]*");
 
     private final Map<String, Metric> metrics = new ConcurrentSkipListMap<>();
-    private final Function<Reading, List<Reading>> published;
 
-    public MetricRegistry() {
-        this(List::of);
-    }
-
-    /**
-     * @param published what readers get in place of each registered metric
-     */
-    public MetricRegistry(Function<Reading, List<Reading>> published) {
-        this.published = published;
-    }
+    public MetricRegistry() {}
 
     /** Name, type, labels and help text of a metric, for the reference page. */
     public record Definition(String name, MetricType type, List<String> labels, String help) {
@@ -127,7 +115,7 @@ public final class MetricRegistry {
 
     /** Every metric, by name. */
     public List<Definition> definitions() {
-        return publish(metric -> List.of()).stream().map(Reading::definition).toList();
+        return metrics.values().stream().map(Metric::definition).toList();
     }
 
     /** What a metric shows now. */
@@ -139,16 +127,8 @@ public final class MetricRegistry {
 
     /** Every metric as it is now, by name. */
     public List<Reading> read() {
-        return publish(Metric::samples);
-    }
-
-    private List<Reading> publish(Function<Metric, List<Sample>> samples) {
         return metrics.values().stream()
-                .flatMap(metric ->
-                        published
-                                .apply(new Reading(metric.definition(), samples.apply(metric)))
-                                .stream())
-                .sorted(Comparator.comparing(reading -> reading.definition().name()))
+                .map(metric -> new Reading(metric.definition(), metric.samples()))
                 .toList();
     }
 

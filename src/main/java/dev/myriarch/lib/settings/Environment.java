@@ -79,13 +79,8 @@ public final class Environment {
     }
 
     /** The variables that are set for {@code path}, in any spelling. */
-    public List<String> setFor(String path) {
+    private List<String> setFor(String path) {
         return List.copyOf(spellings.getOrDefault(plain(variable(path)), List.of()));
-    }
-
-    /** The variable of {@code path} overrides nothing; references to it still work. */
-    public void ignore(String path) {
-        spellings.remove(plain(variable(path)));
     }
 
     /**

@@ -4,7 +4,6 @@ import dev.myriarch.lib.yaml.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Collects the problems found in settings, up to 100, so that one run reports them together.
@@ -38,18 +37,6 @@ public final class SettingProblems {
     /** Whether a problem of the setting is known. */
     public boolean isNamed(String path) {
         return problems.stream().anyMatch(problem -> problem.path().equals(path));
-    }
-
-    /** Adds the deprecated name to the problems of a setting that got its value from one. */
-    public void nameOrigins(Function<String, Optional<String>> origins) {
-        problems.replaceAll(problem ->
-                origins.apply(problem.path())
-                        .map(origin ->
-                                new Problem(
-                                        problem.path(),
-                                        problem.position(),
-                                        problem.message() + "; it is set as " + origin))
-                        .orElse(problem));
     }
 
     public void throwIfAny() {

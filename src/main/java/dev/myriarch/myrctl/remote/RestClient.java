@@ -174,7 +174,6 @@ public final class RestClient implements AutoCloseable {
                         .header("User-Agent", program)
                         .header("Authorization", "Bearer " + access.token().reveal())
                         .header("Accept", "application/json")
-                        .header("Prefer", "deprecated-fields=omit")
                         .header("Content-Type", "application/json")
                         .method(operation.method(), sent);
         // The client sends this header with CONNECT only.

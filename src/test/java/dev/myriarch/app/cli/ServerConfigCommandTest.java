@@ -140,38 +140,18 @@ class ServerConfigCommandTest {
     }
 
     @Test
-    void deprecatedFlagAndSettingWorkWithOneWarningEach() throws IOException {
+    void unknownSettingFailsWithTheFileAndTheKey() throws IOException {
         Files.writeString(config, "opamp: {maxMessageBytes: 2097152}\n", StandardOpenOption.APPEND);
+        String problem = "opamp.maxMessageBytes: unknown key; did you mean maxMessageSize?";
 
-        CommandRun run = validate("--files");
+        CommandRun start = CommandRun.of("serve", "--config", config.toString());
+        assertThat(start.code()).isEqualTo(1);
+        assertThat(start.err()).contains("the settings in " + config, problem, "line 11");
 
-        assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).contains("auth.bootstrapAdmin.passwordHashFile");
-        assertThat(String.join("\n", run.out()))
-                .containsOnlyOnce("--files is deprecated")
-                .containsOnlyOnce("opamp.maxMessageBytes: is deprecated; use opamp.maxMessageSize");
-        assertThat(validate("--files", "--skip-files").code()).isEqualTo(2);
-    }
-
-    @Test
-    void apiTokenInTheFileForOneSignInIsAWarning() throws IOException {
-        String warning = "WARNING: auth.bootstrapAdmin.tokenFile: the file has an API token";
-        String token = "myra_" + "a".repeat(32);
-        Files.writeString(folder.resolve("token"), token + "\n");
-        assertThat(validate().out()).noneMatch(line -> line.contains("has an API token"));
-
-        Files.writeString(config, Files.readString(config).replace("apiTokenFile", "tokenFile"));
-        assertThat(String.join("\n", validate().out()))
-                .containsOnlyOnce(warning)
-                .contains("use auth.bootstrapAdmin.apiTokenFile")
-                .doesNotContain(token);
-        assertThat(validate("--skip-files").out()).noneMatch(line -> line.startsWith(warning));
-
-        Files.writeString(folder.resolve("token"), "a".repeat(64));
-        assertThat(validate().out()).noneMatch(line -> line.startsWith(warning));
-
-        Files.delete(folder.resolve("token"));
-        assertThat(validate().err()).containsOnlyOnce("auth.bootstrapAdmin.tokenFile: the file");
+        CommandRun check = validate("--skip-files");
+        assertThat(check.code()).isEqualTo(1);
+        assertThat(check.err()).contains("ERROR: " + problem);
+        assertThat(check.out()).endsWith("FAILED: " + config + " is not valid");
     }
 
     @Test

@@ -4,12 +4,10 @@ import static dev.myriarch.testing.ApiClient.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.myriarch.app.alias.api.ApiAliases;
 import dev.myriarch.app.cli.MigrateCommandPgTest;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.delivery.temporary.otlp.RecordsEndpoint;
 import dev.myriarch.fleet.dataflow.otlp.SelfTelemetryEndpoint;
-import dev.myriarch.lib.http.rest.Route;
 import dev.myriarch.lib.http.tls.PemFile;
 import dev.myriarch.lib.http.tls.TlsContexts;
 import dev.myriarch.platform.domain.AgentId;
@@ -183,11 +181,6 @@ final class AgentListenerServerTest {
         assertThat(routed(server.url()))
                 .doesNotContainAnyElementsOf(forHosts)
                 .hasSize(Operation.values().length - forHosts.size());
-        for (Route alias : new ApiAliases().routes()) {
-            assertThat(isRouted(agents(server), alias.method(), alias.pattern()))
-                    .as(alias.pattern())
-                    .isFalse();
-        }
     }
 
     private void assertOtherPathsAreSplit(DevServer server) {

@@ -186,12 +186,8 @@ class EndpointsPgTest {
     void everyAnswerIsNumberedLoggedAndCountedOnceAndHasItsHeaders(Expected expected)
             throws IOException {
         String series =
-                "myriarch_http_requests_total{listener=\"main\",method=\"%s\",route=\"%s\",code=\"%d\",status=\"%dxx\"} "
-                        .formatted(
-                                expected.method(),
-                                expected.route(),
-                                expected.status(),
-                                expected.status() / 100);
+                "myriarch_http_requests_total{listener=\"main\",method=\"%s\",route=\"%s\",code=\"%d\"} "
+                        .formatted(expected.method(), expected.route(), expected.status());
         double before = value(series);
 
         RawClient.Answer answer = client.send(expected.request()).read();

@@ -431,7 +431,6 @@ final class FleetScopesServerTest {
         HttpRequest request =
                 HttpRequest.newBuilder(server.url().resolve("/api/v1/stats/overview"))
                         .header("Authorization", "Bearer " + token)
-                        .header("Prefer", "deprecated-fields=omit")
                         .build();
         return OverviewStatsDto.read(
                 Json.read(CLIENT.send(request, HttpResponse.BodyHandlers.ofString()).body()));

@@ -44,7 +44,7 @@ final class DemoScenarioTest {
                             "Mask secrets and email addresses",
                             "Parse JSON logs and drop health checks",
                             "Add the Linux, Windows and gateway fleets");
-            assertThat(texts(api, "/fleets", "name"))
+            assertThat(texts(api, "/fleets", "fleet.name"))
                     .containsExactlyInAnyOrder(
                             "k8s-gateways", "linux-hosts", "linux-staging", "windows-hosts");
             assertThat(api.get("/fleets/linux-hosts/history").at("items").elementsOrEmpty())
@@ -72,7 +72,9 @@ final class DemoScenarioTest {
             Await.until(
                     "the commit to be active",
                     SOON,
-                    () -> ApiClient.text(api.get("/gitops/status"), "appliedRevision").equals(sha));
+                    () ->
+                            ApiClient.text(api.get("/gitops/status"), "appliedCommit.sha")
+                                    .equals(sha));
             assertThat(server.terminate(SOON)).isZero();
         }
         assertThat(repository).as("--ephemeral keeps nothing").doesNotExist();

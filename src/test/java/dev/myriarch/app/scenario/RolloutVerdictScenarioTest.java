@@ -119,6 +119,7 @@ class RolloutVerdictScenarioTest {
 
     private static Instant connectedAt(ApiClient api) {
         String id = ApiClient.text(api.get("/agents?fleet=proxied"), "items.0.id");
-        return Instant.parse(ApiClient.text(api.get("/agents/" + id), "connection.connectedAt"));
+        return Instant.parse(
+                ApiClient.text(api.get("/agents/" + id), "agent.connection.connectedAt"));
     }
 }

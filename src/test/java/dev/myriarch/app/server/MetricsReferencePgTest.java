@@ -87,8 +87,7 @@ class MetricsReferencePgTest {
                                     .contains(
                                             "myriarch_job_runs_total{job=\"housekeeping\",result=\"success\"}"));
             assertThat(server.metrics().expose())
-                    .contains(
-                            "myriarch_housekeeping_deleted_total{job=\"audit_events\",data=\"audit_events\"} 1\n");
+                    .contains("myriarch_housekeeping_deleted_total{job=\"audit_events\"} 1\n");
         }
     }
 

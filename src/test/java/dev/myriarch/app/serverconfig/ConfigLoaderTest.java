@@ -49,6 +49,53 @@ class ConfigLoaderTest {
         assertThat(config.opamp().timing().offlineAfter()).isEqualTo(Duration.ofSeconds(90));
     }
 
+    /** These are settings of release 0.1.0. Ignoring one could turn off a control. */
+    @ParameterizedTest
+    @CsvSource({
+        "artifacts.downloadTokenSecretFile",
+        "artifacts.verify.oidcIssuer",
+        "artifacts.verify.required",
+        "auth.defaultRole",
+        "auth.dev.enabled",
+        "auth.dev.password",
+        "auth.dev.username",
+        "auth.oidc.issuer",
+        "auth.oidc.roleMapping.sre",
+        "auth.oidc.usernameClaim",
+        "auth.sessionIdleTimeout",
+        "auth.sessionLifetime",
+        "executors.allowedUrls",
+        "executors.secretHosts",
+        "gitops.auth.sshKnownHostsFile",
+        "gitops.caFile",
+        "gitops.source",
+        "opamp.acknowledgeCompression",
+        "opamp.compression",
+        "opamp.maxMessageBytes",
+        "opamp.rebind",
+        "releases.apiBaseUrl",
+        "releases.changelogBaseUrl",
+        "releases.repository"
+    })
+    void removedSettingIsRefusedAsKeyAndAsVariable(String setting) {
+        String yaml =
+                setting.replace(".", ": {")
+                        + ": admin"
+                        + setting.replaceAll("[^.]", "").replace('.', '}');
+        assertThat(failure(Mode.DEVELOPMENT, yaml, Map.of()).problems())
+                .singleElement()
+                .satisfies(problem -> {
+                    assertThat(setting).startsWith(problem.path());
+                    assertThat(problem.message()).startsWith("unknown key");
+                });
+
+        String variable = ServerEnvironment.of(Map.of()).variable(setting);
+        assertThat(failure(Mode.PRODUCTION, PRODUCTION, Map.of(variable, "admin")).problems())
+                .singleElement()
+                .asString()
+                .startsWith(variable + ": no setting has this variable");
+    }
+
     /** A variable that one of our programs, scripts or pages names may be exported in any shell. */
     @Test
     void noVariableOfTheProjectIsUnknownToTheServer() throws IOException {

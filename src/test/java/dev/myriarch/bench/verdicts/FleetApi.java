@@ -73,7 +73,9 @@ record FleetApi(ApiClient api) {
         Map<String, Value> configs = new LinkedHashMap<>();
         for (Value agent : agents(fleet)) {
             configs.put(
-                    id(agent), get("/agents/%s/config/assigned".formatted(id(agent))).at("body"));
+                    id(agent),
+                    get("/agents/%s/desired-config?which=assigned".formatted(id(agent)))
+                            .at("body"));
         }
         return new Value.Mapping(configs);
     }

@@ -48,9 +48,6 @@ final class ApiDescriptionsTest {
     void everyFieldIsDescribedUnlessItsNameOrTypeExplainsIt() {
         List<String> undescribed = new ArrayList<>();
         for (Map.Entry<String, Value> schema : schemas().entriesOrEmpty().entrySet()) {
-            if (has(schema.getValue(), "x-alias-of")) {
-                continue;
-            }
             schema.getValue()
                     .at("properties")
                     .entriesOrEmpty()
@@ -66,7 +63,6 @@ final class ApiDescriptionsTest {
     /** A named schema, a list of values and a point in time speak for themselves. */
     private static boolean isExplained(Value field) {
         return has(field, "description")
-                || has(field, "x-alias-of")
                 || has(field, "$ref")
                 || has(field.at("items"), "$ref")
                 || has(field, "enum")

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Renders the OpenAPI contract as Markdown. Aliases are left to the page of deprecations. */
+/** Renders the OpenAPI contract as Markdown. */
 record ApiReference(Value contract) {
     private static final String GENERATED =
             "<!-- Generated from api/openapi.yaml by ApiReferenceTest with -Dgolden.update=true; edit there. -->\n";
@@ -104,8 +104,7 @@ record ApiReference(Value contract) {
         ```
 
         Request and response bodies are JSON unless noted; their fields are under [schemas](api-schemas.md).
-        Generate clients from [the OpenAPI contract](../../api/openapi.yaml). Deprecated aliases are listed under
-        [deprecations](deprecations.md). The `configSync` value `drift` means "waiting for rollout".
+        Generate clients from [the OpenAPI contract](../../api/openapi.yaml). The `configSync` value `drift` means "waiting for rollout".
 
         Operations: %s.
 
@@ -126,7 +125,8 @@ record ApiReference(Value contract) {
         contract.at("paths")
                 .entriesOrEmpty()
                 .forEach((path, methods) ->
-                        current(methods)
+                        methods.entriesOrEmpty()
+                                .entrySet()
                                 .forEach(method ->
                                         endpoints.add(
                                                 new Endpoint(
@@ -190,7 +190,6 @@ record ApiReference(Value contract) {
         String rows =
                 operation.at("parameters").elementsOrEmpty().stream()
                         .map(this::resolve)
-                        .filter(parameter -> !isAlias(parameter))
                         .map(parameter ->
                                 "| `%s`%s | %s | %s | %s |\n"
                                         .formatted(
@@ -239,7 +238,6 @@ record ApiReference(Value contract) {
         StringBuilder page = new StringBuilder("# REST API schemas\n\n" + GENERATED);
         page.append(
                 "\nThe request and response bodies of [the REST API](api.md). A field marked `?` is optional.\n");
-        page.append("Deprecated alias fields are listed under [deprecations](deprecations.md).\n");
         new TreeMap<>(contract.at("components").at("schemas").entriesOrEmpty())
                 .forEach((name, schema) -> page.append(schemaSection(name, schema)));
         return page.toString();
@@ -254,7 +252,7 @@ record ApiReference(Value contract) {
         }
         section.append("| Field | Type | Meaning |\n| --- | --- | --- |\n");
         List<String> required = schema.at("required").textsOrEmpty();
-        for (Map.Entry<String, Value> field : current(schema.at("properties"))) {
+        for (Map.Entry<String, Value> field : schema.at("properties").entriesOrEmpty().entrySet()) {
             section.append(
                     "| `%s`%s | %s | %s |\n"
                             .formatted(
@@ -295,9 +293,7 @@ record ApiReference(Value contract) {
     }
 
     private static String meaning(Value node) {
-        return cell(
-                (isTrue(node.at("deprecated")) ? "Deprecated. " : "")
-                        + text(node.at("description")));
+        return cell(text(node.at("description")));
     }
 
     private Value resolve(Value node) {
@@ -310,16 +306,6 @@ record ApiReference(Value contract) {
             target = target.at(key);
         }
         return target;
-    }
-
-    private static List<Map.Entry<String, Value>> current(Value mapping) {
-        return mapping.entriesOrEmpty().entrySet().stream()
-                .filter(entry -> !isAlias(entry.getValue()))
-                .toList();
-    }
-
-    private static boolean isAlias(Value node) {
-        return node.entriesOrEmpty().containsKey("x-alias-of");
     }
 
     private static boolean isTrue(Value value) {

@@ -103,12 +103,6 @@ final class GeneratorTest {
                                 "x-permission: read",
                                 "x-permission: read\n      x-for-hosts: true"))
                 .startsWith("GET /samples: x-for-hosts needs x-permission public or custom");
-        refused(directory, valid.replace("x-deprecated-since: \"2026-12-17\"", "summary: old"))
-                .isEqualTo(
-                        "DELETE /samples/{id}: deprecated: true goes with x-deprecated-since:"
-                                + " \"YYYY-MM-DD\"");
-        refused(directory, valid.replace("format: uuid", "x-alias-of: name"))
-                .endsWith("x-alias-of goes with deprecated: true");
         refused(directory, valid.replace("format: uuid", "format: email"))
                 .isEqualTo(
                         "schema Sample, property id: format email is unknown; use uuid, date-time"

@@ -2,8 +2,6 @@ package dev.myriarch.platform.gen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.app.alias.api.ApiAliases;
-import dev.myriarch.lib.http.rest.Route;
 import dev.myriarch.platform.domain.Role;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,15 +36,6 @@ final class OperationTest {
                                                         + map(operation).get("x-permission"))));
 
         List<String> actual = new ArrayList<>();
-        for (Route alias : new ApiAliases().routes()) {
-            actual.add(
-                    String.join(
-                            " ",
-                            alias.method(),
-                            alias.pattern(),
-                            alias.operationId(),
-                            alias.permission()));
-        }
         for (Operation operation : Operation.values()) {
             actual.add(
                     operation.method()

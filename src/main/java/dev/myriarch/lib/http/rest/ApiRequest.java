@@ -39,11 +39,6 @@ public interface ApiRequest {
     /** A header that may occur once. */
     Optional<String> header(String name);
 
-    /** All lines of a header that may be repeated. */
-    default List<String> headers(String name) {
-        return header(name).stream().toList();
-    }
-
     /**
      * Value of a cookie; empty when there are several of this name. The server sets one, so another
      * site of the domain set the others, and nobody can tell which is ours.

@@ -22,9 +22,7 @@ public sealed interface ApiResponse {
         }
     }
 
-    /**
-     * A JSON body. The router serializes it last, so that filters and aliases need not parse it.
-     */
+    /** A JSON body. The router serializes it last, so that filters need not parse it. */
     record Document(int status, Value body, Map<String, String> headers) implements ApiResponse {
         public Document {
             headers = Map.copyOf(headers);

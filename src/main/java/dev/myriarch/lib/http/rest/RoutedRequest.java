@@ -20,8 +20,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A request after routing. */
@@ -36,14 +34,12 @@ final class RoutedRequest implements ApiRequest {
     private final RequestInfo info;
     private final Route route;
     private final Map<String, String> pathValues;
-    private final Supplier<QueryParameters> query;
+    private final QueryParameters query;
     private final int maxBodyBytes;
     private final Map<Class<?>, Object> attributes = new HashMap<>();
 
-    /** Shared with the requests that are forwarded from this one: a body can be read only once. */
-    private final AtomicReference<byte @Nullable []> body;
-
-    private final boolean conditional;
+    /** Kept, because the stream of a body can be read only once. */
+    private byte @Nullable [] body;
 
     RoutedRequest(
             HttpExchange exchange,
@@ -56,30 +52,7 @@ final class RoutedRequest implements ApiRequest {
         this.route = route;
         this.pathValues = pathValues;
         this.maxBodyBytes = maxBodyBytes;
-        QueryParameters parsed = QueryParameters.parse(exchange.getRequestURI().getRawQuery());
-        query = () -> parsed;
-        body = new AtomicReference<>();
-        conditional = true;
-    }
-
-    /**
-     * The same request for another operation.
-     *
-     * @param conditional whether If-None-Match applies
-     */
-    RoutedRequest(
-            RoutedRequest origin,
-            RequestDispatcher.Target target,
-            Supplier<Map<String, List<String>>> query,
-            boolean conditional) {
-        exchange = origin.exchange;
-        info = origin.info;
-        route = target.route();
-        pathValues = origin.pathValues;
-        maxBodyBytes = target.maxBodyBytes();
-        this.query = () -> new QueryParameters(query.get());
-        body = origin.body;
-        this.conditional = conditional;
+        query = QueryParameters.parse(exchange.getRequestURI().getRawQuery());
     }
 
     @Override
@@ -104,27 +77,17 @@ final class RoutedRequest implements ApiRequest {
 
     @Override
     public List<String> queries(String name) {
-        return query.get().all(name);
+        return query.all(name);
     }
 
     @Override
     public Set<String> queryNames() {
-        return query.get().names();
-    }
-
-    @Override
-    public ApiResponse unlessKnown(List<?> basis, Supplier<ApiResponse> make) {
-        return conditional ? ApiRequest.super.unlessKnown(basis, make) : make.get();
-    }
-
-    @Override
-    public List<String> headers(String name) {
-        return exchange.getRequestHeaders().getOrDefault(name, List.of());
+        return query.names();
     }
 
     @Override
     public Optional<String> header(String name) {
-        List<String> values = headers(name);
+        List<String> values = exchange.getRequestHeaders().getOrDefault(name, List.of());
         if (values.size() > 1) {
             throw bad("the header " + name + " occurs twice");
         }
@@ -172,12 +135,10 @@ final class RoutedRequest implements ApiRequest {
 
     @Override
     public byte[] body() throws IOException {
-        byte[] known = body.get();
-        if (known == null) {
-            known = readBody();
-            body.set(known);
+        if (body == null) {
+            body = readBody();
         }
-        return known;
+        return body;
     }
 
     private byte[] readBody() throws IOException {

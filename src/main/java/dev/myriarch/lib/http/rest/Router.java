@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,17 +31,7 @@ public final class Router implements HttpHandler {
 
     private final RouterOptions options;
     private final RouteTree tree = new RouteTree();
-    private final Map<String, RequestDispatcher.Target> targets = new HashMap<>();
-    private final RouteAliases aliases;
-
-    /** A router without aliases. */
-    public Router(
-            RouterOptions options,
-            List<Route> routes,
-            Map<String, ? extends ApiHandler> handlers,
-            List<? extends ApiFilter> filters) {
-        this(options, routes, handlers, filters, RouteAliases.NONE);
-    }
+    private final Map<String, ApiHandler> chains = new HashMap<>();
 
     /**
      * @param handlers by operation id, one for every route and no other
@@ -52,11 +43,8 @@ public final class Router implements HttpHandler {
             RouterOptions options,
             List<Route> routes,
             Map<String, ? extends ApiHandler> handlers,
-            List<? extends ApiFilter> filters,
-            RouteAliases aliases) {
+            List<? extends ApiFilter> filters) {
         this.options = options;
-        this.aliases = aliases;
-        aliases.routes().forEach(tree::add);
         Set<String> without = new TreeSet<>(handlers.keySet());
         Set<String> operations = new HashSet<>();
         for (Route route : routes) {
@@ -71,12 +59,7 @@ public final class Router implements HttpHandler {
                         "the operation " + route.operationId() + " has no handler");
             }
             without.remove(route.operationId());
-            targets.put(
-                    route.operationId(),
-                    new RequestDispatcher.Target(
-                            route,
-                            chain(handler, filters),
-                            options.bodyLimit(route.operationId())));
+            chains.put(route.operationId(), chain(handler, filters));
         }
         if (!without.isEmpty()) {
             throw new IllegalArgumentException("handlers without a route: " + without);
@@ -164,7 +147,7 @@ public final class Router implements HttpHandler {
         }
         int bodyLimit = options.bodyLimit(route.operationId());
         RoutedRequest request = new RoutedRequest(exchange, info, route, values, bodyLimit);
-        return aliases.handle(request, new RequestDispatcher(request, targets));
+        return Objects.requireNonNull(chains.get(route.operationId())).handle(request);
     }
 
     private static Route method(RouteTree.Match match, String method) {

@@ -369,6 +369,9 @@ final class AgentServerTest {
         assertThat(refused("/agents?attr=%3Dx")).contains("query parameter attr must be key=value");
         assertThat(refused("/agents?configProof=right")).contains("query parameter configProof");
         assertThat(refused("/agents?limit=501")).contains("query parameter limit must be");
+        assertThat(refused("/agents?osType=linux")).contains("unknown query parameter osType");
+        assertThat(refused("/agents?page=2")).contains("unknown query parameter page");
+        assertThat(refused("/agents?sort=hostName")).contains("sort");
         assertThat(refused("/agents/facets?limit=1")).contains("unknown query parameter limit");
         assertThat(refused(AGENT + "/events?limit=501")).contains("query parameter limit must be");
         assertThat(refused("/agents/nobody")).contains("the agent ID must be a UUID");
