@@ -75,6 +75,7 @@ record ReleaseRecorder(Release release, Build build, Path work) {
         new GitRecorder(release, build, work.resolve("git")).recordStoredData();
         new RestoreStateRecorder(release, build, work.resolve("restore")).record();
         new InstallationRecorder(release, build, work.resolve("installation")).record();
+        new CollectorStateRecorder(release, build, work.resolve("collector")).record();
     }
 
     /** Replays twice, because a result that the release itself does not repeat is of no use. */
