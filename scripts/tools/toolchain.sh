@@ -84,41 +84,30 @@ use_jdk() {
   export JAVA_HOME=$chosen PATH="$chosen/bin:$PATH"
 }
 
-# The pipelines that "myrctl init" has written into users' repositories build myrctl with Debian's Maven and Node.
-# After this call, this script and those that it starts accept them.
-accept_pipeline_tools() {
-  export ACCEPT_PIPELINE_TOOLS=1
-}
-
 # Call use_jdk first.
 need_maven() {
   local advice output maven_pattern='Apache Maven (([0-9]+)\.([0-9]+)[0-9.]*)'
-  local java_pattern='Java version: (1\.)?([0-9]+)' oldest=10
-  [ -z "${ACCEPT_PIPELINE_TOOLS:-}" ] || oldest=8
+  local java_pattern='Java version: (1\.)?([0-9]+)'
   advice="install Maven 3.10 or newer: $(install_advice maven)"
   command -v mvn >/dev/null || fail "Maven is missing; $advice"
   output=$(mvn -B --version 2>&1) || true
   [[ $output =~ $maven_pattern ]] || fail "\"mvn --version\" failed (${output%%$'\n'*}); $advice"
-  ((BASH_REMATCH[2] > 3 || (BASH_REMATCH[2] == 3 && BASH_REMATCH[3] >= oldest))) ||
+  ((BASH_REMATCH[2] > 3 || (BASH_REMATCH[2] == 3 && BASH_REMATCH[3] >= 10))) ||
     fail "Maven ${BASH_REMATCH[1]} is not supported; $advice"
   if [[ $output =~ $java_pattern ]] && ((BASH_REMATCH[2] < 25)); then
     fail "Maven uses JDK ${BASH_REMATCH[2]} instead of $JAVA_HOME; remove JAVA_HOME from ~/.mavenrc or /etc/mavenrc"
   fi
 }
 
-# The version is that of "engines" in web/package.json. For a pipeline, they are those that Vite runs on.
+# The version is that of "engines" in web/package.json.
 need_node() {
-  local advice output major minor supported pattern='v(([0-9]+)\.([0-9]+)\.[0-9]+)'
+  local advice output pattern='v(([0-9]+)\.[0-9]+\.[0-9]+)'
   advice="install Node 26 or newer, with npm: $(install_advice node)"
   command -v node >/dev/null || fail "Node is missing; $advice"
   if ! output=$(node --version 2>&1) || ! [[ $output =~ $pattern ]]; then
     fail "\"node --version\" failed (${output%%$'\n'*}); $advice"
   fi
-  major=${BASH_REMATCH[2]} minor=${BASH_REMATCH[3]}
-  supported=$((major >= 26))
-  [ -z "${ACCEPT_PIPELINE_TOOLS:-}" ] ||
-    supported=$(((major == 20 && minor >= 19) || (major == 22 && minor >= 12) || major >= 24))
-  ((supported)) || fail "Node ${BASH_REMATCH[1]} is not supported; $advice"
+  ((BASH_REMATCH[2] >= 26)) || fail "Node ${BASH_REMATCH[1]} is not supported; $advice"
   command -v npm >/dev/null || fail "npm is missing; $advice"
 }
 

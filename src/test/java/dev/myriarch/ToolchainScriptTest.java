@@ -45,9 +45,6 @@ final class ToolchainScriptTest {
     @ValueSource(
             strings = {
                 "node=27.1.0",
-                "accept_pipeline_tools; node=20.19.0 maven=3.8.1",
-                "accept_pipeline_tools; node=22.12.0",
-                "accept_pipeline_tools; node=24.0.0",
                 "maven=4.0.0-rc-5",
                 "os=Darwin macos=12.3",
                 "os=Darwin macos=26.0.1",
@@ -64,10 +61,6 @@ final class ToolchainScriptTest {
                     """
                     node=18.20.0            | Node 18.20.0 is not supported | nodejs.org
                     node=25.9.0             | Node 25.9.0 is not supported  | 26 or newer
-                    accept_pipeline_tools; node=20.18.3 | Node 20.18.3 is not supported | 26 or newer
-                    accept_pipeline_tools; node=21.19.0 | Node 21.19.0 is not supported | 26 or newer
-                    accept_pipeline_tools; node=22.11.0 | Node 22.11.0 is not supported | 26 or newer
-                    accept_pipeline_tools; maven=3.6.3  | Maven 3.6.3 is not supported  | 3.10 or newer
                     node=23.12.0 os=Darwin  | Node 23.12.0 is not supported | brew install node
                     node() { return 1; }    | "node --version" failed       | nodejs.org
                     unset -f node           | Node is missing               | nodejs.org

@@ -110,24 +110,33 @@ final class InitCiScenarioTest {
                     .doesNotContain("valid");
         }
         assertThat(Path.of("scripts/package/myrctl")).isExecutable();
+        assertThat(Path.of("scripts/tools/install-maven")).isExecutable();
     }
 
     @Test
     void buildsThePinnedCommitOnceAndRefusesABranch() throws Exception {
-        Skip.unlessInstalled("mvn", InitCiScenarioTest.class);
+        // Without them, the pipelines would install packages on this machine.
+        Skip.unlessInstalled("javac", InitCiScenarioTest.class);
+        Skip.unlessInstalled("objdump", InitCiScenarioTest.class);
         Run source =
                 bash(
                         folder,
                         """
                         set -e
                         export GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a
-                        git init -qb main source && cd source && mkdir -p scripts/package
+                        git init -qb main source && cd source && mkdir -p scripts/package scripts/tools
+                        cat >scripts/tools/install-maven <<'END'
+                        #!/bin/sh
+                        [ -z "$DOWNLOAD_FAILS" ] || exit 1
+                        echo "echo the pinned Maven with token [$MYRCTL_SOURCE_TOKEN]" >"$1/mvn"
+                        chmod +x "$1/mvn" && echo "$1"
+                        END
                         cat >scripts/package/myrctl <<'END'
                         #!/bin/sh
-                        echo "building with token [$MYRCTL_SOURCE_TOKEN]"
+                        echo "building with token [$MYRCTL_SOURCE_TOKEN] and $(mvn)"
                         cd "$(dirname "$0")/../.." && mkdir target && cp "$BUILT" target/myrctl-1.tar.gz
                         END
-                        chmod +x scripts/package/myrctl
+                        chmod +x scripts/*/*
                         git add . && git commit -qm pinned && git rev-parse HEAD
                         git rm -qr scripts && git commit -qm later
                         """,
@@ -140,8 +149,16 @@ final class InitCiScenarioTest {
         init("github");
         init("gitlab");
 
+        variables.put("DOWNLOAD_FAILS", "yes");
+        for (Run withoutMaven : List.of(github(variables), gitlab(variables))) {
+            assertThat(withoutMaven.output()).doesNotContain("building");
+            assertThat(withoutMaven.exitCode()).isEqualTo(1);
+        }
+        variables.remove("DOWNLOAD_FAILS");
         for (Run first : List.of(github(variables), gitlab(variables))) {
-            assertThat(first.output()).contains("building with token []", "gitops is valid: ");
+            assertThat(first.output())
+                    .contains("building with token [] and the pinned Maven with token []")
+                    .contains("gitops is valid: ");
             assertThat(first.exitCode()).isZero();
         }
         for (Run second : List.of(github(variables), gitlab(variables))) {

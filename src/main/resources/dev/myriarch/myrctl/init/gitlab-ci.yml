@@ -5,8 +5,8 @@
 #   MYRCTL_GITLAB_TOKEN              the comment: a project access token with the role Reporter and "api";
 #                                    a personal one on GitLab.com's Free plan
 myrctl:
-  # A build installs its tools from Debian 13. With MYRCTL_URL, any image with glibc, curl, tar and git will do.
-  image: buildpack-deps:trixie-scm
+  # A build needs Node 26, and installs the JDK and Maven. With MYRCTL_URL, any image with glibc, curl, tar and git will do.
+  image: node:26-trixie
   rules:
     # Includes merged results pipelines and merge trains.
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
@@ -48,14 +48,19 @@ myrctl:
       fi
     - |
       if [ ! -f "$archive" ]; then
-        command -v mvn >/dev/null ||
-          { apt-get -qq update && apt-get -qq install -y --no-install-recommends openjdk-25-jdk-headless maven nodejs npm binutils; }
+        command -v javac >/dev/null ||
+          { apt-get -qq update && apt-get -qq install -y --no-install-recommends openjdk-25-jdk-headless; }
         source=$(mktemp -d)
         git init -q "$source"
         git -C "$source" -c "credential.helper=!f() { echo username=token; echo \"password=\$MYRCTL_SOURCE_TOKEN\"; }; f" \
           fetch -q --depth 1 "$MYRCTL_REPOSITORY" "$MYRCTL_COMMIT"
         git -C "$source" checkout -q "$MYRCTL_COMMIT"
-        env -u MYRCTL_SOURCE_TOKEN -u MYRCTL_TOKEN -u MYRCTL_GITLAB_TOKEN "$source/scripts/package/myrctl"
+        (
+          unset MYRCTL_SOURCE_TOKEN MYRCTL_TOKEN MYRCTL_GITLAB_TOKEN
+          # The commit pins Maven's version and checksum.
+          maven=$("$source/scripts/tools/install-maven" "$(mktemp -d)")
+          PATH=$maven:$PATH "$source/scripts/package/myrctl"
+        )
         mv "$source"/target/myrctl-*.tar.gz "$archive"
       fi
     - myrctl_home=$(mktemp -d)

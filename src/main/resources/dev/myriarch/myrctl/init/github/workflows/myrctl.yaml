@@ -67,13 +67,16 @@ jobs:
         env:
           MYRCTL_SOURCE_TOKEN: ${{ secrets.MYRCTL_SOURCE_TOKEN }}
         run: |
-          command -v mvn >/dev/null || { apt-get -qq update && apt-get -qq install -y maven binutils; }
+          command -v objdump >/dev/null || { apt-get -qq update && apt-get -qq install -y binutils; }
           source=$(mktemp -d)
           git init -q "$source"
           git -C "$source" -c "credential.helper=!f() { echo username=token; echo \"password=\$MYRCTL_SOURCE_TOKEN\"; }; f" \
             fetch -q --depth 1 "$MYRCTL_REPOSITORY" "$MYRCTL_COMMIT"
           git -C "$source" checkout -q "$MYRCTL_COMMIT"
-          env -u MYRCTL_SOURCE_TOKEN "$source/scripts/package/myrctl"
+          unset MYRCTL_SOURCE_TOKEN
+          # The commit pins Maven's version and checksum.
+          maven=$("$source/scripts/tools/install-maven" "$RUNNER_TEMP")
+          PATH=$maven:$PATH "$source/scripts/package/myrctl"
           mv "$source"/target/myrctl-*.tar.gz "$ARCHIVE"
       - name: Unpack myrctl
         run: |
