@@ -274,7 +274,6 @@
         <targetPath>dev/myriarch/myrctl/edit/page</targetPath>
       </resource>
     </resources>
-    <!-- Each plugin has to run on Maven 3.8: see "Versions" in docs/develop/dependencies.md. -->
     <pluginManagement>
       <plugins>
         <plugin>
@@ -295,6 +294,31 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- The scripts check the same versions, and scripts/tools/build-web checks Node. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.7.0</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>Maven ${maven.version} is not supported; install Maven 3.10 or newer</message>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>25</version>
+                  <message>JDK ${java.version} is not supported; set JAVA_HOME to a JDK 25 or newer</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
@@ -303,9 +327,11 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <version>3.10.3</version>
+        <version>5.1.14</version>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
+          <protoc>${protobuf.version}</protoc>
+          <ignoreProjectDependencies>true</ignoreProjectDependencies>
+          <embedSourcesInClassOutputs>false</embedSourcesInClassOutputs>
           <sourceDirectories>
             <sourceDirectory>src/main/proto</sourceDirectory>
           </sourceDirectories>
@@ -321,7 +347,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <id>web</id>
@@ -361,7 +387,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <phase>generate-sources</phase>
@@ -387,7 +413,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- Most code runs a few times, so the slower compiler does not pay. Only Linux has the option for huge pages. -->
           <argLine>-Duser.timezone=UTC -Dfile.encoding=UTF-8 -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseTransparentHugePages -XX:+IgnoreUnrecognizedVMOptions -Xlog:pagesize=off --enable-native-access=ALL-UNNAMED</argLine>
@@ -457,37 +483,6 @@
   </build>
 
   <profiles>
-    <!-- An older compiler would crash in the generator, with a stack trace. -->
-    <profile>
-      <id>unsupported-jdk</id>
-      <activation>
-        <jdk>(,25)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>needs-jdk-25</id>
-                <phase>validate</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>sh</executable>
-                  <arguments>
-                    <argument>-c</argument>
-                    <argument>echo "JDK ${java.version} is not supported; set JAVA_HOME to a JDK 25 or newer"; exit 1</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- Java on Linux takes the encoding of file names from the locale, and a container or "su" often sets none. -->
     <profile>
       <id>linux</id>
