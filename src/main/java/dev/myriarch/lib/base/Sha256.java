@@ -1,13 +1,12 @@
 package dev.myriarch.lib.base;
 
+import java.security.NoSuchAlgorithmException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /** SHA-256 digests, as bytes and as 64 lower-case hex digits. */
 public final class Sha256 {
-    private static final Digests DIGESTS = new Digests("SHA-256");
-
     private Sha256() {}
 
     public static byte[] digest(byte[] content) {
@@ -25,6 +24,10 @@ public final class Sha256 {
 
     /** A fresh digest for content that arrives in pieces. */
     public static MessageDigest newDigest() {
-        return DIGESTS.fresh();
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every Java platform has SHA-256", impossible);
+        }
     }
 }

@@ -1,8 +1,9 @@
 package dev.myriarch.lib.websocket;
 
+import java.security.NoSuchAlgorithmException;
+import java.security.MessageDigest;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
-import dev.myriarch.lib.base.Digests;
 import dev.myriarch.lib.http.protocol.HeaderTokens;
 import dev.myriarch.lib.http.server.ExchangeMemory;
 import dev.myriarch.lib.http.server.Upgrades;
@@ -15,7 +16,6 @@ import java.util.Optional;
 /** The opening handshake of a server (RFC 6455 section 4.2). */
 public final class WebSocketUpgrade {
     private static final String GUID = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
-    private static final Digests SHA_1 = new Digests("SHA-1");
     private static final String VERSION = "13";
 
     private WebSocketUpgrade() {}
@@ -76,8 +76,13 @@ public final class WebSocketUpgrade {
 
     /** {@code Sec-WebSocket-Accept} for a key. */
     static String acceptValue(String key) {
-        byte[] digest = SHA_1.fresh().digest((key + GUID).getBytes(StandardCharsets.ISO_8859_1));
-        return Base64.getEncoder().encodeToString(digest);
+        byte[] input = (key + GUID).getBytes(StandardCharsets.ISO_8859_1);
+        try {
+            return Base64.getEncoder()
+                    .encodeToString(MessageDigest.getInstance("SHA-1").digest(input));
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every Java platform has SHA-1", impossible);
+        }
     }
 
     private static boolean isKey(String key) {
