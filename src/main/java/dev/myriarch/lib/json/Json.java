@@ -1,5 +1,7 @@
 package dev.myriarch.lib.json;
 
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonParser;
 import dev.myriarch.lib.base.GoFloat;
 import dev.myriarch.lib.base.Value;
 import java.math.BigDecimal;
@@ -69,6 +71,21 @@ public final class Json {
      */
     public static String writeSorted(Value value) {
         return new JsonWriter(true, GoFloat::json).write(value);
+    }
+
+    /**
+     * The values of {@link #write} with an entry on each line and a final line feed, for files that
+     * people keep in Git. The layout is Gson's, so do not hash or sign it.
+     */
+    public static String writeIndented(Value value) {
+        // Gson keeps the digits of a number that it has parsed.
+        return new GsonBuilder()
+                        .setPrettyPrinting()
+                        .serializeNulls()
+                        .disableHtmlEscaping()
+                        .create()
+                        .toJson(JsonParser.parseString(write(value)))
+                + "\n";
     }
 
     private static String decimal(double number) {

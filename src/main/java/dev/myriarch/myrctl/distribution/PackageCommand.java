@@ -14,7 +14,7 @@ import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.InputFiles;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
-import dev.myriarch.myrctl.cli.PrettyJson;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.collector.ScratchDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -151,8 +151,7 @@ public final class PackageCommand implements Callable<Integer> {
                 build, root.resolve(ReleasedFile.componentList(build.name(), build.version())));
         AtomicFile.write(
                 root.resolve(PackagedDistribution.INDEX),
-                (PrettyJson.write(index.toValue()).strip() + "\n")
-                        .getBytes(StandardCharsets.UTF_8));
+                Json.writeIndented(index.toValue()).getBytes(StandardCharsets.UTF_8));
     }
 
     private static Archive archive(

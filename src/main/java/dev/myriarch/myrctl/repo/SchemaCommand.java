@@ -10,7 +10,7 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FileErrors;
 import dev.myriarch.myrctl.cli.Modeline;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
-import dev.myriarch.myrctl.cli.PrettyJson;
+import dev.myriarch.lib.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -102,7 +102,7 @@ public final class SchemaCommand implements Callable<Integer> {
             }
             cli.out()
                     .print(
-                            PrettyJson.write(
+                            Json.writeIndented(
                                     wanted.map(ObjectSchema::of)
                                             .orElseGet(ObjectSchema::ofAllKinds)));
             return 0;
@@ -151,7 +151,7 @@ public final class SchemaCommand implements Callable<Integer> {
         Path absolute = cli.resolve(file);
         try {
             Files.createDirectories(absolute.toAbsolutePath().getParent());
-            Files.writeString(absolute, PrettyJson.write(content), StandardCharsets.UTF_8);
+            Files.writeString(absolute, Json.writeIndented(content), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw CommandException.trouble(
                     "%s cannot be written: %s".formatted(absolute, FileErrors.of(e)));

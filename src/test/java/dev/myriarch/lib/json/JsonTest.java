@@ -15,6 +15,29 @@ import org.junit.jupiter.api.Test;
 
 class JsonTest {
     @Test
+    void indentedTextHasTheSameValues() {
+        String text =
+                """
+                {
+                  "z": null,
+                  "a": [
+                    1,
+                    1.0,
+                    1e-9,
+                    123456789012345678901234567890,
+                    null,
+                    true
+                  ],
+                  "<a href='x'>&=": "Köln \\"\\n\\u0000",
+                  "empty": {},
+                  "none": []
+                }
+                """;
+
+        assertThat(Json.writeIndented(Json.read(text))).isEqualTo(text);
+    }
+
+    @Test
     void everyValueOfTheVectorsReadsBackAsItWasWritten() {
         Vectors.check(
                 Vectors.lines("yaml-canonical.jsonl").stream()

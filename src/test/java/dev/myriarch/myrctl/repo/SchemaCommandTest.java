@@ -63,7 +63,8 @@ final class SchemaCommandTest {
                         "schemas/myriarch.schema.json",
                         "schemas/vscode-settings.json");
         assertThat(Files.readString(folder.resolve("schemas/vscode-settings.json")))
-                .contains("\"./schemas/myriarch.schema.json\": [\"gitops/blueprints/*.yaml\"")
+                .containsIgnoringWhitespaces(
+                        "\"./schemas/myriarch.schema.json\": [\"gitops/blueprints/*.yaml\"")
                 .contains("\"gitops/samples/agents/*.yaml\"");
         assertThat(CommandRun.in(folder, "schema", "--write", "one", "--kind", "Fleet").out())
                 .isEqualTo("one/fleet.schema.json\n");
