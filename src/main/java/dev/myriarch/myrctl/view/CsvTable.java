@@ -1,8 +1,8 @@
 package dev.myriarch.myrctl.view;
 
+import dev.myriarch.lib.base.output.Csv;
 import dev.myriarch.myrctl.cli.OutputText;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tables as CSV (RFC 4180). */
@@ -17,14 +17,6 @@ public final class CsvTable {
     }
 
     private static String line(Stream<String> cells) {
-        return cells.map(OutputText::plain)
-                .map(CsvTable::quoted)
-                .collect(Collectors.joining(",", "", "\r\n"));
-    }
-
-    /** A spreadsheet would read a cell that starts with one of these characters as a formula. */
-    private static String quoted(String cell) {
-        String text = cell.matches("[=+@\t-].*") ? "'" + cell : cell;
-        return text.matches(".*[\",].*") ? '"' + text.replace("\"", "\"\"") + '"' : text;
+        return Csv.line(cells.map(OutputText::plain).map(Csv::cell));
     }
 }

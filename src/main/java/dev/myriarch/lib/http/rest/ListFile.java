@@ -1,7 +1,7 @@
 package dev.myriarch.lib.http.rest;
 
+import dev.myriarch.lib.base.output.Csv;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.output.ControlCharacters;
 import dev.myriarch.lib.json.Json;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -13,27 +13,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /** A list of any length as a file, which is made while it is sent. */
 public final class ListFile {
-    /**
-     * A spreadsheet takes a cell for a formula that begins like this, also after a tab or the end
-     * of a line, and in the wide forms of East Asian fonts.
-     */
-    private static final String FORMULA = "=+-@\t\r\n＝＋－＠";
-
-    /** Also what separates cells where a spreadsheet has other habits. */
-    private static final String QUOTED = ",;\t\"\r\n";
-
-    /**
-     * A spreadsheet that splits at semicolons or tabs finds our quotes in the middle of a cell and
-     * ignores them, so a new cell can begin inside a text.
-     */
-    private static final Pattern INNER_FORMULA = Pattern.compile("[;\t\r\n](?=[\" ]*+[-=+@＝＋－＠])");
-
     /** Items that are read at once: little memory, and few statements. */
     public static final int PIECE = 500;
 
@@ -68,7 +51,7 @@ public final class ListFile {
                         writer.write("\uFEFF");
                     }
                     if (format != ListFormat.NDJSON) {
-                        writer.write(String.join(",", columns) + "\r\n");
+                        writer.write(Csv.line(columns.stream().map(Csv::cell)));
                         items.forEach(item -> writer.write(line(columns, item)));
                     } else {
                         items.forEach(item -> writer.write(Json.write(item) + "\n"));
@@ -110,30 +93,18 @@ public final class ListFile {
         }
     }
 
-    /** RFC 4180. */
     static String line(List<String> columns, Value.Mapping item) {
-        return columns.stream()
-                .map(column -> cell(item.entries().getOrDefault(column, Value.ofNull())))
-                .collect(Collectors.joining(",", "", "\r\n"));
+        return Csv.line(
+                columns.stream()
+                        .map(column -> cell(item.entries().getOrDefault(column, Value.ofNull()))));
     }
 
     private static String cell(Value value) {
         return switch (value) {
             case Value.Null _ -> "";
-            case Value.Text(String text) -> quoted(harmless(text));
+            case Value.Text(String text) -> Csv.cell(text);
             case Value.Int _, Value.Decimal _, Value.Bool _ -> Json.write(value);
-            case Value.Sequence _, Value.Mapping _ -> quoted(harmless(Json.write(value)));
+            case Value.Sequence _, Value.Mapping _ -> Csv.cell(Json.write(value));
         };
-    }
-
-    private static String harmless(String text) {
-        String safe = INNER_FORMULA.matcher(ControlCharacters.escape(text)).replaceAll("$0'");
-        return !safe.isEmpty() && FORMULA.indexOf(safe.charAt(0)) >= 0 ? "'" + safe : safe;
-    }
-
-    private static String quoted(String text) {
-        return text.chars().anyMatch(each -> QUOTED.indexOf(each) >= 0)
-                ? "\"" + text.replace("\"", "\"\"") + "\""
-                : text;
     }
 }
