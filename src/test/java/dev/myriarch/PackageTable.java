@@ -41,6 +41,7 @@ final class PackageTable {
                 rule("base"),
                 rule("json", "base: values").with("com.google.gson"),
                 rule("yaml", "base: values and grammars").with("org.snakeyaml"),
+                rule("diff").with("org.eclipse.jgit.diff", "org.eclipse.jgit.errors"),
                 rule("metrics", "base: grammars").with("com.sun.management", "jdk.management"),
                 rule(
                                 "settings",
@@ -57,7 +58,11 @@ final class PackageTable {
                                 "http.tls: certificates and keys for PostgreSQL are PEM files",
                                 "metrics: the pool counts its connections")
                         .with("org.postgresql", "org.tukaani"),
-                rule("http", "base: errors", "json: bodies and problems", "metrics: requests"),
+                rule(
+                        "http",
+                        "base: errors",
+                        "json: bodies and problems",
+                        "metrics: requests"),
                 rule(
                         "outbound",
                         "http.net, http.protocol, http.tls: reads answers, and knows networks and certificates"),
@@ -94,6 +99,7 @@ final class PackageTable {
                 core("agent"),
                 core(
                         "agent.drift",
+                        "diff: compares texts that are no YAML",
                         "agent: the verdict",
                         "redaction: secrets are compared by hash"),
                 core(
@@ -109,6 +115,7 @@ final class PackageTable {
                 api(
                         "agent.api",
                         "agent",
+                        "diff: compares configurations",
                         "agent.drift: the diff has the findings of the verdict",
                         "agent.host: revokes whole hosts",
                         "agent.search: reads the search text",
@@ -242,6 +249,7 @@ final class PackageTable {
                 api("hostsecret.api", "hostsecret"),
                 core(
                         "rollout",
+                        "diff: what a step changes",
                         "hostpackage: the targets of host rollouts",
                         "agent: what agents report moves a rollout",
                         "assignment: the revision that a fleet follows, and what a rollout shows about it",
@@ -278,6 +286,7 @@ final class PackageTable {
                 api(
                         "rollout.api",
                         "rollout",
+                        "diff: what a rollout changes",
                         "evidence: signs what a rollout did",
                         "assignment: the failures of a fleet",
                         "dataflow: findings name components and signals",
@@ -419,12 +428,14 @@ final class PackageTable {
                 api(
                         "catalogue.api",
                         "catalogue",
+                        "diff: what an entry changes",
                         "blueprint, blueprint.entry, blueprint.render: renders with and without an entry",
                         "gitops.model, gitops.api: the fleet of the preview",
                         "preview: limits concurrent rendering",
                         "redaction: no secrets in comparisons of configurations"),
                 core(
                         "pipeline",
+                        "diff: finds moved components",
                         "agent, assignment: the agents that a blueprint is rendered for",
                         "gitops.model, blueprint.render: renders it"),
                 adapter("pipeline.pg", "pipeline", "db: its SQL"),
@@ -612,6 +623,7 @@ final class PackageTable {
                         "gen: the operations"),
                 rule(
                                 "myrctl",
+                                "diff: shows changes of files",
                                 "cli: --build-info",
                                 "audit: follows the chain through an export",
                                 "evidence: opens signed statements",

@@ -4,7 +4,7 @@ import dev.myriarch.delivery.pipeline.PipelineGraph.Change;
 import dev.myriarch.delivery.pipeline.PipelineGraph.Component;
 import dev.myriarch.delivery.pipeline.PipelineGraph.Kind;
 import dev.myriarch.delivery.pipeline.PipelineGraph.Pipeline;
-import dev.myriarch.lib.base.LineDiff;
+import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
 import java.util.List;

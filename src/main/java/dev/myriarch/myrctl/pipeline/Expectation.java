@@ -1,6 +1,6 @@
 package dev.myriarch.myrctl.pipeline;
 
-import dev.myriarch.lib.base.LineDiff;
+import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;

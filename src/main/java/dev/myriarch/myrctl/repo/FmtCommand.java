@@ -4,7 +4,7 @@ import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.schema.ObjectOrder;
 import dev.myriarch.fleet.gitops.sync.RepositorySource;
-import dev.myriarch.lib.base.LineDiff;
+import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.yaml.YamlException;

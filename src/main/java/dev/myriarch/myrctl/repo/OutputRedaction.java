@@ -4,7 +4,7 @@ import dev.myriarch.delivery.rollout.graph.StepDiff;
 import dev.myriarch.fleet.blueprint.collector.SettingSecrets;
 import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.lib.base.LineDiff;
+import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.redaction.KnownSecrets;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.report.Report;

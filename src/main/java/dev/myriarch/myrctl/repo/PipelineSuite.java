@@ -2,7 +2,7 @@ package dev.myriarch.myrctl.repo;
 
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.lib.base.LineDiff;
+import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.collector.ParallelRuns;

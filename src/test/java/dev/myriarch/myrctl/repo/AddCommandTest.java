@@ -3,7 +3,7 @@ package dev.myriarch.myrctl.repo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
-import dev.myriarch.lib.base.LineDiff;
+import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.json.Json;

@@ -19,7 +19,7 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.ErrorCode;
-import dev.myriarch.lib.base.LineDiff;
+import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.lib.http.rest.ApiRequest;

@@ -7,7 +7,7 @@ import dev.myriarch.delivery.rollout.RolloutStore.RefChange;
 import dev.myriarch.delivery.rollout.graph.StepDiff;
 import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.blueprint.render.ConfigSteps;
-import dev.myriarch.lib.base.LineDiff;
+import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.gen.RolloutChangeDto;

@@ -4,7 +4,7 @@ import dev.myriarch.delivery.rollout.graph.StepChange.Kind;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.fleet.blueprint.render.ConfigSteps.Entry;
-import dev.myriarch.lib.base.LineDiff;
+import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
 import java.util.Collection;

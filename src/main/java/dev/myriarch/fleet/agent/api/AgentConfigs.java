@@ -6,7 +6,7 @@ import dev.myriarch.fleet.agent.ConfigProof;
 import dev.myriarch.fleet.agent.drift.ConfigComparison;
 import dev.myriarch.lib.base.Bulkhead;
 import dev.myriarch.lib.base.ErrorCode;
-import dev.myriarch.lib.base.LineDiff;
+import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.names.LowerCaseEnum;
 import dev.myriarch.lib.http.rest.ApiRequest;

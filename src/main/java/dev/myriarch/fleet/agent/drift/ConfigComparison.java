@@ -1,7 +1,7 @@
 package dev.myriarch.fleet.agent.drift;
 
 import dev.myriarch.fleet.agent.ConfigProof;
-import dev.myriarch.lib.base.LineDiff;
+import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.redaction.ConfigText;
 import dev.myriarch.lib.redaction.SecretRedactor;

@@ -1,4 +1,4 @@
-package dev.myriarch.lib.base;
+package dev.myriarch.lib.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -97,6 +97,76 @@ final class LineDiffTest {
             assertThat(hunks.split("\n-"))
                     .hasSameSizeAs(LineDiff.hunks(before, start + end).split("\n-"));
         }
+    }
+
+    @Test
+    void hunksAndLinesTurnAnEditedTextIntoTheOther() {
+        Random random = Seeds.random();
+        List<String> words =
+                List.of("", "  - a", "+b", "-c", "@@ -1 +1 @@", "Köln 🙂", "\\ x", "\0");
+        for (int round = 0; round < 300; round++) {
+            List<String> before =
+                    random.ints(random.nextInt(200), 0, words.size()).mapToObj(words::get).toList();
+            List<String> after = new ArrayList<>(before);
+            int edits = random.nextInt(20);
+            for (int edit = 0; edit < edits; edit++) {
+                int at = random.nextInt(after.size() + 1);
+                if (at < after.size() && random.nextBoolean()) {
+                    after.remove(at);
+                } else {
+                    after.add(at, words.get(random.nextInt(words.size())));
+                }
+            }
+
+            List<LineDiff.Line> lines = LineDiff.lines(before, after);
+
+            assertThat(without('+', lines)).isEqualTo(before);
+            assertThat(without('-', lines)).isEqualTo(after);
+            assertThat(without(' ', lines)).hasSizeLessThanOrEqualTo(edits);
+            assertThat(apply(joined(before), LineDiff.hunks(joined(before), joined(after))))
+                    .isEqualTo(joined(after));
+        }
+    }
+
+    @Test
+    void searchGivesUpOnHugeChangeAndKeepsEqualStartAndEnd() {
+        Random random = Seeds.random();
+        String before = "start\nold\n" + joined(digits(random)) + "old\nend\n";
+        String after = "start\nnew\n" + joined(digits(random)) + "new\nend\n";
+
+        String hunks = LineDiff.hunks(before, after);
+
+        assertThat(hunks.lines().filter(line -> line.startsWith(" ")))
+                .containsExactly(" start", " end");
+        assertThat(apply(before, hunks)).isEqualTo(after);
+    }
+
+    @Test
+    void interruptedThreadGetsCorrectDiffAndKeepsItsFlag() {
+        Thread.currentThread().interrupt();
+
+        String hunks = LineDiff.hunks("a\nb\nc\n", "x\nb\ny\n");
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(apply("a\nb\nc\n", hunks)).isEqualTo("x\nb\ny\n");
+    }
+
+    @Test
+    void lineEndsAreNoDifference() {
+        assertThat(LineDiff.hunks("a\r\nb", "a\nb\n")).isEmpty();
+        assertThat(LineDiff.hunks("a\r\nb", "a\nc")).isEqualTo("@@ -1,2 +1,2 @@\n a\n-b\n+c\n");
+    }
+
+    private static List<String> digits(Random random) {
+        return random.ints(50_000, 0, 10).mapToObj(Integer::toString).toList();
+    }
+
+    private static List<String> without(char sign, List<LineDiff.Line> lines) {
+        return lines.stream().filter(line -> line.sign() != sign).map(LineDiff.Line::text).toList();
+    }
+
+    private static String joined(List<String> lines) {
+        return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
     }
 
     private static String text(Random random) {
