@@ -42,6 +42,7 @@ final class PackageTable {
                 rule("json", "base: values").with("com.google.gson"),
                 rule("yaml", "base: values and grammars").with("org.snakeyaml"),
                 rule("diff").with("org.eclipse.jgit.diff", "org.eclipse.jgit.errors"),
+                rule("pem").with("org.bouncycastle"),
                 rule("metrics", "base: grammars").with("com.sun.management", "jdk.management"),
                 rule(
                                 "settings",
@@ -60,6 +61,7 @@ final class PackageTable {
                         .with("org.postgresql", "org.tukaani"),
                 rule(
                         "http",
+                        "pem: certificates and keys",
                         "base: errors",
                         "json: bodies and problems",
                         "metrics: requests"),
@@ -396,6 +398,7 @@ final class PackageTable {
                         "release: versions that can be chosen"),
                 rule(
                         "executor",
+                        "pem: the key of a GitHub App",
                         "rollout, rollout.controller, rollout.decision, rollout.policy: who wants updates and hears of them",
                         "rollout.engine: which update a target waits for",
                         "hostpackage: what hosts are offered",
@@ -501,6 +504,7 @@ final class PackageTable {
                         "agent, agent.api: the agents that the caller may change"),
                 rule(
                                 "sigstore",
+                                "pem: public keys",
                                 "base: one look at a time",
                                 "files: what a repository said last",
                                 "json: signatures are JSON",
@@ -583,6 +587,7 @@ final class PackageTable {
                 adapter("retention.pg", "retention", "db: its SQL"),
                 rule(
                         "evidence",
+                        "pem: keys",
                         "base: digests",
                         "json: statements",
                         "cluster: replicas share their key"),
@@ -704,6 +709,7 @@ final class PackageTable {
                         "updater.settings: what it is told"),
                 rule(
                                 "updater.relay",
+                                "pem: writes its certificate and key",
                                 "base: digests and secrets",
                                 "settings: an address to listen on",
                                 "files: archives by their content",

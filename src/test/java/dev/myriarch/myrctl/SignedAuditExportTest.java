@@ -2,7 +2,7 @@ package dev.myriarch.myrctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.lib.base.Pem;
+import dev.myriarch.lib.pem.Pem;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;

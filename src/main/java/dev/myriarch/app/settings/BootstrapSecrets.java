@@ -114,7 +114,7 @@ public final class BootstrapSecrets {
                     } catch (EvidenceException e) {
                         throw wrong(
                                 file.setting(),
-                                "the file %s has no Ed25519 key in PEM: make one with openssl genpkey -algorithm ed25519"
+                                "the file %s has no Ed25519 key in PEM, or several keys: make one with openssl genpkey -algorithm ed25519"
                                         .formatted(file.file()));
                     }
                 });

@@ -1,7 +1,7 @@
 package dev.myriarch.app.setup;
 
 import dev.myriarch.app.settings.StartupException;
-import dev.myriarch.lib.base.Pem;
+import dev.myriarch.lib.pem.Pem;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.http.tls.CaBundle;

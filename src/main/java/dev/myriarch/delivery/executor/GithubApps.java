@@ -1,18 +1,16 @@
 package dev.myriarch.delivery.executor;
 
+import dev.myriarch.lib.pem.PemException;
 import dev.myriarch.lib.base.Base64Url;
-import dev.myriarch.lib.base.Pem;
+import dev.myriarch.lib.pem.Pem;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.http.tls.Pkcs8;
 import dev.myriarch.lib.json.Json;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.Signature;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,7 +19,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Tokens that GitHub gives to an App, each for one repository. They last an hour, and are kept
@@ -102,18 +99,11 @@ final class GithubApps {
 
     private static PrivateKey privateKey(Secret key) {
         try {
-            byte[] whole =
-                    Stream.concat(
-                                    Pem.read("RSA PRIVATE KEY", key.reveal()).stream()
-                                            .map(Pkcs8::ofRsa),
-                                    Pem.read("PRIVATE KEY", key.reveal()).stream())
-                            .findFirst()
-                            .orElseThrow(() ->
-                                    new LaunchException(
-                                            "the GitHub App key must be PEM starting with -----BEGIN RSA PRIVATE KEY-----"));
-            return KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(whole));
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new LaunchException("the GitHub App key is corrupt", e);
+            return Pem.privateKey(key.reveal(), "RSA");
+        } catch (PemException e) {
+            throw new LaunchException(
+                    "the GitHub App key must be one unencrypted RSA key in PEM; use the file from GitHub, which starts with -----BEGIN RSA PRIVATE KEY-----",
+                    e);
         }
     }
 }

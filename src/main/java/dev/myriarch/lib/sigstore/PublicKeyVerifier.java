@@ -1,5 +1,7 @@
 package dev.myriarch.lib.sigstore;
 
+import dev.myriarch.lib.pem.Pem;
+import dev.myriarch.lib.pem.PemException;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.base.Value;
@@ -13,20 +15,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
-import java.security.spec.X509EncodedKeySpec;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -37,9 +34,6 @@ import java.util.stream.Collectors;
 public final class PublicKeyVerifier {
     private static final int MAX_FILE_BYTES = 64 << 10;
     static final int MIN_RSA_BITS = 2048;
-    private static final Pattern PEM =
-            Pattern.compile(
-                    "-----BEGIN PUBLIC KEY-----([A-Za-z0-9+/=\\s]+)-----END PUBLIC KEY-----");
 
     /** What RSA signs in front of a SHA-256 digest (RFC 8017 §9.2). */
     static final String DIGEST_INFO = "3031300d060960864801650304020105000420";
@@ -64,36 +58,22 @@ public final class PublicKeyVerifier {
         if (content.length > MAX_FILE_BYTES) {
             throw new IOException(file + " is too large for a public key file");
         }
-        List<PublicKey> keys = new ArrayList<>();
-        Matcher blocks = PEM.matcher(new String(content, StandardCharsets.ISO_8859_1));
-        while (blocks.find()) {
-            String block = blocks.group(1);
-            keys.add(
-                    key("EC", block)
-                            .or(() -> key("RSA", block))
-                            .filter(PublicKeyVerifier::isSupported)
-                            .orElseThrow(() ->
-                                    new IOException(
-                                            "%s has a key that is neither ECDSA P-256 nor RSA with at least %d bits"
-                                                    .formatted(file, MIN_RSA_BITS))));
+        List<PublicKey> keys;
+        try {
+            keys = Pem.publicKeys(new String(content, StandardCharsets.ISO_8859_1), "EC", "RSA");
+        } catch (PemException e) {
+            throw new IOException(file + ": " + e.getMessage(), e);
+        }
+        if (!keys.stream().allMatch(PublicKeyVerifier::isSupported)) {
+            throw new IOException(
+                    "%s has a key that is neither ECDSA P-256 nor RSA with at least %d bits"
+                            .formatted(file, MIN_RSA_BITS));
         }
         if (keys.isEmpty()) {
             throw new IOException(
                     file + " has no PEM block PUBLIC KEY; use the cosign.pub of the signer");
         }
         return new PublicKeyVerifier(keys);
-    }
-
-    private static Optional<PublicKey> key(String algorithm, String base64) {
-        try {
-            return Optional.of(
-                    KeyFactory.getInstance(algorithm)
-                            .generatePublic(
-                                    new X509EncodedKeySpec(
-                                            Base64.getMimeDecoder().decode(base64))));
-        } catch (GeneralSecurityException | IllegalArgumentException otherKind) {
-            return Optional.empty();
-        }
     }
 
     private static boolean isSupported(PublicKey key) {
@@ -112,11 +92,7 @@ public final class PublicKeyVerifier {
     /** The keys, and nothing else that their file had. */
     public String pem() {
         return keys.stream()
-                .map(key ->
-                        "-----BEGIN PUBLIC KEY-----\n%s\n-----END PUBLIC KEY-----\n"
-                                .formatted(
-                                        Base64.getMimeEncoder(64, new byte[] {'\n'})
-                                                .encodeToString(key.getEncoded())))
+                .map(key -> Pem.write("PUBLIC KEY", key.getEncoded()))
                 .collect(Collectors.joining());
     }
 

@@ -1,11 +1,13 @@
 package dev.myriarch.myrctl.repo;
 
+import dev.myriarch.lib.http.tls.CaBundle;
+import dev.myriarch.lib.http.tls.PemFile;
+import dev.myriarch.lib.http.tls.TlsFileException;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.CountTemplate;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
-import dev.myriarch.lib.base.Pem;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FileErrors;
@@ -16,9 +18,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -139,7 +138,6 @@ final class KubernetesOptions {
      */
     private static String certificates(CliContext cli, Path file) {
         String shown = OutputText.plain(cli.shown(file));
-        StringBuilder pem = new StringBuilder();
         try (InputStream in = InputFiles.open(cli, file)) {
             byte[] content = in.readNBytes(MAX_CA_BYTES + 1);
             if (content.length > MAX_CA_BYTES
@@ -148,22 +146,16 @@ final class KubernetesOptions {
                         "--ca-file %s must hold only certificates, and at most 256 KiB"
                                 .formatted(shown));
             }
-            for (Certificate each :
-                    CertificateFactory.getInstance("X.509")
-                            .generateCertificates(new ByteArrayInputStream(content))) {
-                pem.append(Pem.write("CERTIFICATE", each.getEncoded()));
-            }
+            return new CaBundle(
+                            PemFile.read(file, new ByteArrayInputStream(content)).certificates())
+                    .pem();
         } catch (IOException e) {
             throw CommandException.trouble(
                     "--ca-file %s cannot be read: %s".formatted(shown, FileErrors.of(e)));
-        } catch (CertificateException _) {
-            pem.setLength(0);
-        }
-        if (pem.isEmpty()) {
+        } catch (TlsFileException _) {
             throw CommandException.trouble(
                     "--ca-file %s is not a PEM file with certificates".formatted(shown));
         }
-        return pem.toString();
     }
 
     private List<AdditionRequest> requests() {

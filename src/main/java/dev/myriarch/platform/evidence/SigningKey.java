@@ -1,6 +1,7 @@
 package dev.myriarch.platform.evidence;
 
-import dev.myriarch.lib.base.Pem;
+import dev.myriarch.lib.pem.PemException;
+import dev.myriarch.lib.pem.Pem;
 import dev.myriarch.lib.base.Secret;
 import java.io.Serial;
 import java.security.GeneralSecurityException;
@@ -13,7 +14,6 @@ import java.security.Signature;
 import java.security.interfaces.EdECPrivateKey;
 import java.security.spec.NamedParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.List;
 
 /** Signs for this installation, with Ed25519. Nothing shows its private half. */
 public final class SigningKey {
@@ -45,14 +45,11 @@ public final class SigningKey {
      */
     public static SigningKey read(Secret pem) {
         try {
-            List<byte[]> blocks = Pem.read("PRIVATE KEY", pem.reveal());
-            if (blocks.isEmpty()) {
-                throw new EvidenceException("there is no private key in PEM");
-            }
-            return decode(blocks.getFirst());
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            return decode(Pem.privateKey(pem.reveal(), ALGORITHM).getEncoded());
+        } catch (PemException | GeneralSecurityException e) {
             // The cause may quote the key.
-            throw new EvidenceException("the private key is not an Ed25519 key");
+            throw new EvidenceException(
+                    "the text must have exactly one private key, an Ed25519 key in PEM");
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.myriarch.updater.relay;
 
-import dev.myriarch.lib.base.Pem;
+import dev.myriarch.lib.pem.Pem;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.files.FileTrees;
 import dev.myriarch.lib.http.server.TlsIdentity;

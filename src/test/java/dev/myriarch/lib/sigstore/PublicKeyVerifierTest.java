@@ -96,7 +96,8 @@ class PublicKeyVerifierTest {
                 .hasMessageContaining("no PEM block PUBLIC KEY")
                 .hasMessageNotContaining("c2VjcmV0");
         assertThatThrownBy(() -> PublicKeyVerifier.read(other))
-                .hasMessageContaining("neither ECDSA P-256 nor RSA");
+                .hasMessageStartingWith(other + ": ")
+                .hasMessageContaining("use an EC or RSA key");
         assertThatThrownBy(() -> PublicKeyVerifier.read(folder.resolve("none")))
                 .hasMessageContaining("cannot be read");
     }

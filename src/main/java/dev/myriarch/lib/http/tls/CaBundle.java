@@ -1,17 +1,15 @@
 package dev.myriarch.lib.http.tls;
 
+import dev.myriarch.lib.pem.Pem;
+import dev.myriarch.lib.pem.PemException;
 import dev.myriarch.lib.base.Sha256;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -56,17 +54,9 @@ public record CaBundle(List<X509Certificate> certificates) {
             return Optional.empty();
         }
         try {
-            CaBundle bundle =
-                    new CaBundle(
-                            CertificateFactory.getInstance("X.509")
-                                    .generateCertificates(
-                                            new ByteArrayInputStream(
-                                                    pem.getBytes(StandardCharsets.UTF_8)))
-                                    .stream()
-                                    .map(X509Certificate.class::cast)
-                                    .toList());
+            CaBundle bundle = new CaBundle(Pem.certificates(pem));
             return Optional.of(bundle).filter(_ -> bundle.pem().equals(pem));
-        } catch (CertificateException malformed) {
+        } catch (PemException malformed) {
             return Optional.empty();
         }
     }
@@ -96,12 +86,8 @@ public record CaBundle(List<X509Certificate> certificates) {
     }
 
     public String pem() {
-        Base64.Encoder lines = Base64.getMimeEncoder(64, new byte[] {'\n'});
         return certificates.stream()
-                .map(each ->
-                        "-----BEGIN CERTIFICATE-----\n"
-                                + lines.encodeToString(encoded(each))
-                                + "\n-----END CERTIFICATE-----\n")
+                .map(each -> Pem.write("CERTIFICATE", encoded(each)))
                 .collect(Collectors.joining());
     }
 

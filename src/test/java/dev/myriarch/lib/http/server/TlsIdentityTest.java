@@ -115,7 +115,7 @@ class TlsIdentityTest {
                 "-----BEGIN RSA PRIVATE KEY-----x: y-----END RSA PRIVATE KEY-----| is not Base64",
                 "-----BEGIN EC PRIVATE KEY-----AAAA-----END EC PRIVATE KEY-----| is damaged",
                 "-----BEGIN ENCRYPTED PRIVATE KEY-----AAAA-----END ENCRYPTED PRIVATE KEY-----| is encrypted",
-                "-----BEGIN PRIVATE KEY-----AAAA-----END PRIVATE KEY-----| damaged, or neither RSA nor EC",
+                "-----BEGIN PRIVATE KEY-----AAAA-----END PRIVATE KEY-----| use an RSA or EC key",
                 "nothing| has no -----BEGIN PRIVATE KEY----- block",
             })
     void aKeyThatIsNoneIsNamedWithWhatToDo(String text, String problem) throws IOException {
@@ -132,7 +132,7 @@ class TlsIdentityTest {
         byte[] edwards =
                 KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded();
         Files.writeString(key(), TestCertificate.block("PRIVATE KEY", edwards));
-        assertRefused(key(), "neither RSA nor EC");
+        assertRefused(key(), "use an RSA or EC key");
         Files.writeString(key(), server.keyPem() + server.keyPem());
         assertRefused(key(), "several private keys");
     }

@@ -3,6 +3,11 @@ package dev.myriarch.lib.http.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.lang.reflect.Method;
+import java.nio.file.StandardCopyOption;
+import org.junit.jupiter.params.provider.CsvSource;
 import dev.myriarch.testing.SavedFiles;
 import dev.myriarch.testing.Seeds;
 import java.nio.charset.StandardCharsets;
@@ -56,12 +61,95 @@ class KeyFormatsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rsa", "p256", "p521"})
-    void keyIsReadInEveryUnencryptedFormat(String name) throws Exception {
-        String older = name.equals("rsa") ? "rsa -traditional" : "ec";
-        for (String format :
-                List.of(older, older + " -outform DER", "pkcs8 -topk8 -nocrypt -outform DER")) {
-            PemFile key = openssl(format + " -in " + name + ".key");
-            assertThat(CertifiedKey.of(file(name + ".crt"), key).chain()).as(format).hasSize(1);
+    void keyIsReadAsPkcs8AndInItsTraditionalFormat(String name) throws Exception {
+        String traditional = name.equals("rsa") ? "rsa -traditional" : "ec";
+        for (String format : List.of(traditional, traditional + " -text", "pkey", "pkey -text")) {
+            String key = text(openssl(format + " -in " + name + ".key"));
+            assertReadFromOneFile(name, key);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " -noout"})
+    void sec1KeyIsReadWithAndWithoutItsParametersBlock(String option) throws Exception {
+        String key = text(openssl("ecparam -genkey -name prime256v1" + option));
+        Files.writeString(folder.resolve("sec1.key"), key);
+        openssl("req -x509 -subj /CN=sec1 -key sec1.key");
+        Files.copy(
+                folder.resolve("out"),
+                folder.resolve("sec1.crt"),
+                StandardCopyOption.REPLACE_EXISTING);
+
+        assertThat(key.contains("BEGIN EC PARAMETERS")).isEqualTo(option.isEmpty());
+        assertReadFromOneFile("sec1", key);
+    }
+
+    @Test
+    void sec1KeyIsReadWithoutItsPublicKey() throws Exception {
+        assertReadFromOneFile("p256", text(openssl("ec -no_public -in p256.key")));
+    }
+
+    /** With its certificate and other text, as editors, shells and variables keep it. */
+    private static void assertReadFromOneFile(String name, String key) throws Exception {
+        String all = "subject=x\n" + text(file(name + ".crt")) + "# Köln\n" + key + "end\n";
+        for (String text :
+                List.of(all, all.replace("\n", "\r\n"), all.indent(4), all.replace('\n', ' '))) {
+            PemFile both = PemFile.of(Path.of("all.pem"), text.getBytes(StandardCharsets.UTF_8));
+            assertThat(CertifiedKey.of(both, both).chain()).hasSize(1);
+        }
+    }
+
+    private static String text(PemFile file) {
+        return new String(file.bytes(), StandardCharsets.UTF_8);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rsa, rsa -traditional",
+        "p256, ec",
+        "p256, pkcs8 -topk8 -nocrypt",
+        "rsa, pkcs8 -topk8 -passout pass:secret"
+    })
+    void derKeyIsNamedWithTheCommandThatConvertsIt(String name, String format) throws Exception {
+        PemFile key = openssl(format + " -outform DER -in " + name + ".key");
+        assertThatThrownBy(key::privateKey)
+                .hasMessageContaining("convert DER with: openssl pkey -in");
+
+        Files.write(folder.resolve("old"), key.bytes());
+        PemFile converted = openssl("pkey -passin pass:secret -in old");
+        assertThat(CertifiedKey.of(file(name + ".crt"), converted).chain()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rsa -traditional -in rsa.key", "ec -in p256.key", "pkey -in p256.key"})
+    void errorForDamagedKeyNamesTheFileAndQuotesNothing(String format) throws Exception {
+        List<String> lines = text(openssl(format)).lines().toList();
+        for (int lost = 1; lost < lines.size() - 1; lost++) {
+            List<String> rest = new ArrayList<>(lines);
+            rest.remove(lost);
+            byte[] damaged = String.join("\n", rest).getBytes(StandardCharsets.UTF_8);
+
+            assertThatThrownBy(PemFile.of(Path.of("tls.key"), damaged)::privateKey)
+                    .hasMessageMatching(
+                            "tls.key: (the|a) key is damaged[^;]*; (write it as|use an) .*")
+                    .cause()
+                    .hasNoCause();
+        }
+    }
+
+    @Test
+    void certificatesAndPkcs8KeysAreReadWithoutBouncyCastle() throws Exception {
+        URL[] ownClasses = {PemFile.class.getProtectionDomain().getCodeSource().getLocation()};
+        try (URLClassLoader loader =
+                new URLClassLoader(ownClasses, ClassLoader.getPlatformClassLoader())) {
+            Method read = loader.loadClass(PemFile.class.getName()).getMethod("read", Path.class);
+            Object certificate = read.invoke(null, folder.resolve("p256.crt"));
+            Object key = read.invoke(null, folder.resolve("p256.key"));
+
+            assertThat(certificate.getClass().getMethod("certificates").invoke(certificate))
+                    .isEqualTo(file("p256.crt").certificates());
+            assertThat(key.getClass().getMethod("privateKey").invoke(key))
+                    .isEqualTo(file("p256.key").privateKey());
         }
     }
 
@@ -78,8 +166,7 @@ class KeyFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"pkcs8 -topk8", "pkcs8 -topk8 -outform DER", "rsa -traditional -aes256"})
+    @ValueSource(strings = {"pkcs8 -topk8", "rsa -traditional -aes256"})
     void encryptedKeyIsNamedWithTheCommandThatDecryptsIt(String format) throws Exception {
         PemFile key = openssl(format + " -passout pass:secret -in rsa.key");
         assertThatThrownBy(key::privateKey)
@@ -97,7 +184,7 @@ class KeyFormatsTest {
                 openssl(
                         "pkcs12 -export -passout pass:secret -inkey rsa.key -in rsa.crt -certfile middle.crt");
         assertThatThrownBy(pfx::privateKey).hasMessageContaining("openssl pkcs12 -nodes -in");
-        assertThatThrownBy(pfx::certificates).hasMessageContaining("is a PKCS#12");
+        assertThatThrownBy(pfx::certificates).hasMessageContaining("openssl pkcs12 -nodes -in");
 
         Files.write(folder.resolve("old"), pfx.bytes());
         PemFile converted = openssl("pkcs12 -nodes -passin pass:secret -in old");
