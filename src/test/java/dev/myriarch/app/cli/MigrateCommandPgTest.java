@@ -77,7 +77,7 @@ public class MigrateCommandPgTest {
                 .containsExactly(
                         "schema version before: 0",
                         "schema version after: " + level,
-                        "compatibility level: 1");
+                        "compatibility level: 79");
 
         CommandRun again = migrate();
         assertThat(again.out()).startsWith("schema version before: " + level);

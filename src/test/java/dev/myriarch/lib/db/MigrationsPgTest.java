@@ -76,7 +76,7 @@ class MigrationsPgTest {
             int level = embedded.prepare(true).version();
             assertThat(log.lines())
                     .endsWith(
-                            "database schema ready {SCHEMA_VERSION=%d, COMPATIBILITY_LEVEL=1, SCHEMA_LEVEL=%d}"
+                            "database schema ready {SCHEMA_VERSION=%d, COMPATIBILITY_LEVEL=79, SCHEMA_LEVEL=%d}"
                                     .formatted(level, level));
         }
     }

@@ -1,0 +1,1 @@
+UPDATE schema_compat SET min_binary_schema = 1;
