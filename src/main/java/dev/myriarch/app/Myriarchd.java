@@ -4,13 +4,11 @@ import dev.myriarch.app.cli.AuthCommand;
 import dev.myriarch.app.cli.DropOldOffersCommand;
 import dev.myriarch.app.cli.HealthcheckCommand;
 import dev.myriarch.app.cli.MigrateCommand;
-import dev.myriarch.app.cli.RequireAdmissionCommand;
 import dev.myriarch.app.cli.ReviewRestoreCommand;
 import dev.myriarch.app.cli.ServeCommand;
 import dev.myriarch.app.cli.ServerAuditCommand;
 import dev.myriarch.app.cli.ServerConfigCommand;
 import dev.myriarch.app.cli.SigningKeyCommand;
-import dev.myriarch.app.cli.StopChangesCommand;
 import dev.myriarch.app.dev.DevCommand;
 import dev.myriarch.app.observe.FatalErrorHandler;
 import dev.myriarch.app.observe.JournalPriorities;
@@ -44,8 +42,6 @@ public final class Myriarchd {
                     DevCommand.class,
                     MigrateCommand.class,
                     ReviewRestoreCommand.class,
-                    StopChangesCommand.class,
-                    RequireAdmissionCommand.class,
                     DropOldOffersCommand.class,
                     HealthcheckCommand.class,
                     ServerConfigCommand.class,

@@ -143,7 +143,6 @@ final class RestoreServerTest {
                         .orElseThrow();
         ServerRecording.ofPromotion(release).restore(restored, Duration.ZERO);
         myriarchd("migrate");
-        myriarchd("stop-changes", "--reason", "restore");
         RolloutStorePg rollouts = new RolloutStorePg(restored.database());
         UUID id = rollouts.findLive("payments", RolloutKind.SECRETS).orElseThrow().id().uuid();
         restored.database()
@@ -151,8 +150,8 @@ final class RestoreServerTest {
                         "UPDATE rollouts SET status = ? WHERE id = ?",
                         parameters -> parameters.text(status).uuid(id));
 
-        assertThat(myriarchd("require-admission"))
-                .contains("warning: no revocation", end + " the secrets rollout");
+        assertThat(myriarchd("review-restore", "--no-log"))
+                .contains(end + " the secrets rollout");
 
         assertThat(rollouts.findLive("payments", RolloutKind.SECRETS)).isEmpty();
     }

@@ -46,9 +46,9 @@ class StoredHistoryPgTest {
     void restoreAppliesTheRevocationsThatTheReleaseLogged(Release release) throws Exception {
         ServerRecording recording = restore(release);
         myriarchd("migrate");
-        myriarchd("stop-changes", "--reason", "restore");
 
-        myriarchd("require-admission", "--revocations", recording.revocations().toString());
+        // The recording has only the lines of the revocations.
+        myriarchd("review-restore", "--log", recording.revocations().toString(), "--complete", "no");
 
         try (ServerProcess server = ServerProcess.start(Build.CURRENT, directory, database)) {
             server.awaitReady();

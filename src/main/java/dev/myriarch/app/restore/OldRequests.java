@@ -33,7 +33,7 @@ public final class OldRequests {
         ReadOnly stopped = new ReadOnlyStorePg(open, InstantSource.system()).read();
         if (!stopped.enabled()) {
             throw new StartupException(
-                    "changes are not stopped; first run: myriarchd stop-changes");
+                    "changes are not stopped; first run myriarchd review-restore, or, if you have reviewed this restore, myrctl system stop-changes --reason restore");
         }
         return stopped.since();
     }

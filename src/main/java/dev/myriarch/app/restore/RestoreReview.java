@@ -104,22 +104,6 @@ public final class RestoreReview {
     }
 
     /**
-     * Applies the revocations and key rotations in the log, without the further precautions of
-     * {@link #review}.
-     */
-    public ReviewReport requireAdmission(RevocationLog log) {
-        return run((transaction, report) -> {
-            Instant now = clock.instant();
-            Instant _ = OldRequests.requireStopped(transaction);
-            replay(transaction, log, now, report);
-            SigningKeyReview keys = new SigningKeyReview(transaction, now, report);
-            if (!keys.lostRotations(log.changes()).isEmpty()) {
-                keys.apply(log.changes(), true);
-            }
-        });
-    }
-
-    /**
      * @param seen this replica's position, read before the review began
      */
     public MoveCheck checkMove(Optional<DatabasePosition> seen) {

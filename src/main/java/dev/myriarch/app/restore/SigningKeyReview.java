@@ -18,8 +18,7 @@ import java.util.stream.Collectors;
  * printed, because a log must not make the server trust anything.
  */
 record SigningKeyReview(Database transaction, Instant now, ReviewReport report) {
-    List<AccessChange.SigningKeyRotated> lostRotations(List<AccessChange> changes) {
-        List<VerificationKey> published = keys().published();
+    private static List<AccessChange.SigningKeyRotated> lostRotations(List<AccessChange> changes, List<VerificationKey> published) {
         return changes.stream()
                 .filter(AccessChange.SigningKeyRotated.class::isInstance)
                 .map(AccessChange.SigningKeyRotated.class::cast)
@@ -35,7 +34,7 @@ record SigningKeyReview(Database transaction, Instant now, ReviewReport report) 
     void apply(List<AccessChange> changes, boolean isLogComplete) {
         SigningKeys keys = keys();
         List<VerificationKey> published = keys.published();
-        List<AccessChange.SigningKeyRotated> lost = lostRotations(changes);
+        List<AccessChange.SigningKeyRotated> lost = lostRotations(changes, published);
         if (keys.isPrivateKeyStored()) {
             new AuditLogPg(transaction)
                     .record(

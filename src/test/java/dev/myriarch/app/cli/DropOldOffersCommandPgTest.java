@@ -31,7 +31,7 @@ final class DropOldOffersCommandPgTest {
             new StoredPackages(fleet.database(), new DirectBus())
                     .offer(updater, "0.150.0", FleetInDatabase.NOW);
             PackageOfferStorePg offers = new PackageOfferStorePg(fleet.database());
-            assertThatThrownBy(() -> drop(fleet)).hasMessageContaining("stop-changes");
+            assertThatThrownBy(() -> drop(fleet)).hasMessageContaining("review-restore");
             assertThat(offers.find(updater)).isPresent();
             stopChanges(fleet, BEFORE_SYNC);
             reconcile(fleet, "r1");
@@ -55,7 +55,7 @@ final class DropOldOffersCommandPgTest {
                     .update(
                             "UPDATE agents SET remote_config_hash = assigned_config_hash WHERE id = ?",
                             parameters -> parameters.uuid(FleetInDatabase.id(1).uuid()));
-            assertThatThrownBy(() -> drop(fleet)).hasMessageContaining("stop-changes");
+            assertThatThrownBy(() -> drop(fleet)).hasMessageContaining("review-restore");
             stopChanges(fleet, BEFORE_SYNC);
             reconcile(fleet, "r2");
 
