@@ -6039,7 +6039,7 @@ components:
       required: [fleet, summary, loses, gains, commitsKnown, agents, changed, changes, delays, warnings, lostMasks, lostRequired]
       properties:
         fleet: {type: string}
-        planId: {type: string, description: "For the fleet's action; absent for a rollback, with a refusal, and while a replica of an earlier release runs"}
+        planId: {type: string, description: "For the fleet's action; absent for a rollback, and with a refusal"}
         summary: {type: string, description: "One sentence with the revision and the commits, for a question or a result"}
         refusal: {type: string, description: Why the action would be rejected}
         to: {type: string, description: The revision that the agents get; absent if it is not known}
@@ -6200,7 +6200,7 @@ components:
       required: [fleet, revision, hotfix, revisions, staysWaiting, agents, changed, changes, versions, policyName, warnings]
       properties:
         fleet: {type: string}
-        planId: {type: string, description: "For the promote action; absent with a refusal, and while a replica of an earlier release runs"}
+        planId: {type: string, description: "For the promote action; absent with a refusal"}
         revision: {type: string, description: The waiting revision that the request named}
         hotfix: {type: boolean, description: Whether it is promoted without the revisions before it}
         from: {type: string, description: The revision that the fleet follows; absent while its first one waits}

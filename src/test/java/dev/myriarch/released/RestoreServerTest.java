@@ -150,8 +150,7 @@ final class RestoreServerTest {
                         "UPDATE rollouts SET status = ? WHERE id = ?",
                         parameters -> parameters.text(status).uuid(id));
 
-        assertThat(myriarchd("review-restore", "--no-log"))
-                .contains(end + " the secrets rollout");
+        assertThat(myriarchd("review-restore", "--no-log")).contains(end + " the secrets rollout");
 
         assertThat(rollouts.findLive("payments", RolloutKind.SECRETS)).isEmpty();
     }

@@ -60,6 +60,8 @@ class StoredDatabasePgTest {
             throws Exception {
         recording.restore(database, Duration.ZERO);
         Map<String, List<Value>> before = DatabaseDump.rows(database);
+        // The compatibility level describes the schema; MigrationsPgTest checks it.
+        before.remove("schema_compat");
         for (String table :
                 List.of("agents", "agent_events", "audit_events", "enrollment_tokens")) {
             assertThat(before.get(table)).as(table).isNotEmpty();

@@ -48,7 +48,8 @@ class StoredHistoryPgTest {
         myriarchd("migrate");
 
         // The recording has only the lines of the revocations.
-        myriarchd("review-restore", "--log", recording.revocations().toString(), "--complete", "no");
+        myriarchd(
+                "review-restore", "--log", recording.revocations().toString(), "--complete", "no");
 
         try (ServerProcess server = ServerProcess.start(Build.CURRENT, directory, database)) {
             server.awaitReady();

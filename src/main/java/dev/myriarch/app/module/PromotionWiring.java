@@ -21,11 +21,9 @@ import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.platform.domain.FleetScope;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** Builds the promotion between fleets on behalf of {@link RolloutCapability}. */
 final class PromotionWiring {
@@ -40,8 +38,7 @@ final class PromotionWiring {
         this.store = store(core);
         RevisionCache revisions = core.repository().revisions();
         FleetRenderer renderer = new FleetRenderer(core.stores().inventory().agents(), revisions);
-        Supplier<List<String>> olderReplicas = core.stores().replicas()::withoutHotfixes;
-        this.hotfixes = new HotfixCheck(revisions.store(), olderReplicas, core.clock());
+        this.hotfixes = new HotfixCheck(revisions.store(), core.clock());
         this.reconciler =
                 new PromotionReconciler(
                         revisions,

@@ -48,7 +48,6 @@ import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.gen.FleetPinDto;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.system.ReadOnlySwitch;
-import dev.myriarch.platform.system.Replicas;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -91,7 +90,6 @@ final class RecoveryWiring {
                         new RolloutStorePg(core.database()),
                         new RequestedRollouts(
                                 runner, new RolloutViewsPg(core.database()), core.clock()),
-                        core.stores().replicas()::withoutPins,
                         core.bus(),
                         core.clock());
         RenderedConfigs rendered = core.stores().repository().rendered();
@@ -110,7 +108,7 @@ final class RecoveryWiring {
                         repairs::include,
                         endedPins(core)::neededBy,
                         core.repository().assignment()::reassign);
-        var plans = new ActionPlanBodies(rendered, redactor, () -> hasMixedVersions(core));
+        var plans = new ActionPlanBodies(rendered, redactor);
         this.bodies =
                 new RevertBodies(
                         plans,
@@ -164,22 +162,10 @@ final class RecoveryWiring {
                 new SoakSkips(
                         wiring.store(), core.repository().revisions().store(), wiring.hotfixes()),
                 new PromotionPlanner(planner, wiring.hotfixes()),
-                new PromotionPlanBodies(
-                        planner.history(),
-                        planner.labels(),
-                        plans,
-                        core.stores().replicas()::withoutHotfixes),
+                new PromotionPlanBodies(planner.history(), planner.labels(), plans),
                 core.repository().renderings(),
                 core.bus(),
                 core.clock());
-    }
-
-    private static boolean hasMixedVersions(Core core) {
-        return core.stores().replicas().alive().stream()
-                        .map(Replicas.Replica::version)
-                        .distinct()
-                        .count()
-                > 1;
     }
 
     RepairedUndos repairs() {

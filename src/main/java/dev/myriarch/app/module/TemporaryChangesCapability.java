@@ -51,8 +51,7 @@ public final class TemporaryChangesCapability implements Capability {
                         timezone);
         changes =
                 new TemporaryChanges(
-                        new TemporaryChangePlanner(
-                                agents, guard, core.stores().replicas()::withoutTemporaryChanges),
+                        new TemporaryChangePlanner(agents, guard),
                         reports.writer(),
                         core.repository().snapshot()::current,
                         RecordsEndpoint::newToken,

@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
  * printed, because a log must not make the server trust anything.
  */
 record SigningKeyReview(Database transaction, Instant now, ReviewReport report) {
-    private static List<AccessChange.SigningKeyRotated> lostRotations(List<AccessChange> changes, List<VerificationKey> published) {
+    private static List<AccessChange.SigningKeyRotated> lostRotations(
+            List<AccessChange> changes, List<VerificationKey> published) {
         return changes.stream()
                 .filter(AccessChange.SigningKeyRotated.class::isInstance)
                 .map(AccessChange.SigningKeyRotated.class::cast)

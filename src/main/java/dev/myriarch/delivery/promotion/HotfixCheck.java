@@ -13,22 +13,15 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Decides whether a waiting revision can be promoted as a hotfix. Thread-safe. */
 public final class HotfixCheck {
     private final RevisionStore revisions;
     private final HotfixComposer composer;
-    private final Supplier<List<String>> olderReplicas;
 
-    /**
-     * @param olderReplicas names of live replicas that would drop a hotfix as the leader
-     */
-    public HotfixCheck(
-            RevisionStore revisions, Supplier<List<String>> olderReplicas, InstantSource clock) {
+    public HotfixCheck(RevisionStore revisions, InstantSource clock) {
         this.revisions = revisions;
         this.composer = new HotfixComposer(revisions::files, clock);
-        this.olderReplicas = olderReplicas;
     }
 
     /** For code that prints the command. The files are compared and validated only once. */
@@ -49,18 +42,10 @@ public final class HotfixCheck {
      * @param index of a pending step
      */
     PromotionOutcome check(Promotion promotion, int index) {
-        PromotionOutcome outcome =
-                refusal(promotion, index)
-                        .or(() -> refusalAfterRestore(promotion))
-                        .<PromotionOutcome>map(PromotionOutcome.Refused::new)
-                        .orElseGet(() -> composer.check(sources(promotion, index)));
-        List<String> older =
-                outcome instanceof PromotionOutcome.Accepted ? olderReplicas.get() : List.of();
-        return older.isEmpty()
-                ? outcome
-                : new PromotionOutcome.Refused(
-                        "these replicas run a version without hotfixes: %s; finish the upgrade first"
-                                .formatted(String.join(", ", older)));
+        return refusal(promotion, index)
+                .or(() -> refusalAfterRestore(promotion))
+                .<PromotionOutcome>map(PromotionOutcome.Refused::new)
+                .orElseGet(() -> composer.check(sources(promotion, index)));
     }
 
     /** What the fleet would follow with a revision that it {@link #accepts}. */

@@ -14,31 +14,16 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
-/**
- * The dependencies that reverts and restarts share.
- *
- * @param olderReplicas names of live replicas that would ignore a pin or a restart
- */
+/** The dependencies that reverts and restarts share. */
 public record FleetContext(
         RevisionCache revisions,
         FleetRenderer renderer,
         RevertStore store,
         RolloutStore rollouts,
         RequestedRollouts requested,
-        Supplier<List<String>> olderReplicas,
         EventBus bus,
         InstantSource clock) {
-
-    /** An older replica would bring a reverted change back, and report a restart without one. */
-    Optional<String> upgradeRefusal() {
-        return Optional.of(olderReplicas.get())
-                .filter(names -> !names.isEmpty())
-                .map(names ->
-                        "these replicas run a version without reverts and restarts of fleets: %s; finish the upgrade first"
-                                .formatted(String.join(", ", names)));
-    }
 
     /** Stores the next state of a pin and notifies all replicas; false when it has changed. */
     boolean update(Pin expected, Pin next, List<AuditEvent> records) {

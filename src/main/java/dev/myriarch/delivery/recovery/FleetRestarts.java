@@ -62,10 +62,6 @@ public final class FleetRestarts {
      * @throws MyriarchException when the fleet has a live rollout, or no agent can be restarted
      */
     public Plan restart(RolloutId id, Snapshot active, Fleet fleet, String by, String reason) {
-        context.upgradeRefusal()
-                .ifPresent(refusal -> {
-                    throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, refusal);
-                });
         Plan plan = plan(fleet);
         List<AgentId> agents = plan.agents();
         if (agents.isEmpty()) {

@@ -113,7 +113,7 @@ public final class FleetReverts {
                             "the server cannot read revision %s any more; choose another one"
                                     .formatted(ShortRevision.of(revision.get())));
         } else {
-            refusal = context.upgradeRefusal().or(() -> refusal(revision.get(), diff, pin));
+            refusal = refusal(revision.get(), diff, pin);
         }
         return new RevertPlan(
                 targets.distinct(),

@@ -25,15 +25,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
-/**
- * Says whether a temporary change can start, and what it costs. Changes nothing.
- *
- * @param olderReplicas the live replicas whose release has no temporary changes
- */
-public record TemporaryChangePlanner(
-        AgentStore agents, RestartGuard guard, Supplier<List<String>> olderReplicas) {
+/** Says whether a temporary change can start, and what it costs. Changes nothing. */
+public record TemporaryChangePlanner(AgentStore agents, RestartGuard guard) {
     static final int MAX_CONCURRENT = 20;
     private static final int MAX_ONE_IN = 1_000_000;
 
@@ -80,7 +74,6 @@ public record TemporaryChangePlanner(
         Optional<Obstacle> obstacle =
                 unsupported(agent)
                         .or(() -> forbidden(snapshot, agent, role, probe))
-                        .or(this::mixedReleases)
                         .or(() -> busy(agent))
                         .or(() ->
                                 config.isEmpty() ? unreadable() : config.get().obstacle(probe, url))
@@ -111,17 +104,6 @@ public record TemporaryChangePlanner(
     static String otlpUrl(Snapshot snapshot, Optional<SelfTelemetry> settings) {
         return settings.flatMap(SelfTelemetry::endpoint)
                 .orElseGet(() -> SelfTelemetry.endpointAt(snapshot.publicUrl()));
-    }
-
-    /** An older replica accepts no records and reports drift, and as the leader it ends nothing. */
-    private Optional<Obstacle> mixedReleases() {
-        return olderReplicas.get().stream()
-                .findFirst()
-                .map(replica ->
-                        new Obstacle(
-                                "not_supported",
-                                "the replica %s runs a release without taps and debug logs; try again when all replicas are upgraded"
-                                        .formatted(replica)));
     }
 
     private static Optional<Obstacle> unsupported(Agent agent) {

@@ -429,7 +429,7 @@ final class FleetHistoryPgTest {
         new SoakSkips(
                         database.promotionStore(),
                         revisions,
-                        new HotfixCheck(revisions, List::of, database.clock()))
+                        new HotfixCheck(revisions, database.clock()))
                 .skip(
                         name,
                         new PromotionChoice.Request("r3", isHotfix),

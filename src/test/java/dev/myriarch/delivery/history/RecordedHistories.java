@@ -93,7 +93,7 @@ public final class RecordedHistories {
                                 revisions,
                                 agents,
                                 promotions,
-                                new HotfixCheck(revisions.store(), List::of, clock),
+                                new HotfixCheck(revisions.store(), clock),
                                 commits,
                                 new RolloutCommitsPg(database),
                                 new HostFaults(rollouts, new FlowStorePg(database))),

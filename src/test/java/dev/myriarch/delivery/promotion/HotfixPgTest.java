@@ -94,7 +94,7 @@ final class HotfixPgTest {
     }
 
     @Test
-    void refusesSharedFilesUndoneRevisionsAndOlderReplicas() {
+    void refusesSharedFilesAndUndoneRevisions() {
         lab.start();
         lab.commit("b");
         lab.other = "x";
@@ -103,9 +103,6 @@ final class HotfixPgTest {
 
         String fix = production(FIX);
         assertThat(lab.skips().hotfixes().accepts(lab.promotion("production"), fix)).isTrue();
-        lab.olderReplicas = List.of("old-1");
-        assertThat(refusal(fix, true)).contains("old-1", "finish the upgrade");
-        lab.olderReplicas = List.of();
         production("");
 
         assertThat(refusal(fix, true)).contains("later revision r5 has undone");

@@ -47,7 +47,6 @@ final class PromotionLab implements AutoCloseable {
     String inventory = "";
     String steps = "{}";
     String pipeline = TestRepository.MINIMAL_CONFIG;
-    List<String> olderReplicas = List.of();
 
     /** Further extensions, each after a comma. */
     String extensions = "";
@@ -204,9 +203,7 @@ final class PromotionLab implements AutoCloseable {
     SoakSkips skips() {
         RevisionStore revisions = database.fleetContext().revisions().store();
         return new SoakSkips(
-                database.promotionStore(),
-                revisions,
-                new HotfixCheck(revisions, () -> olderReplicas, database.clock()));
+                database.promotionStore(), revisions, new HotfixCheck(revisions, database.clock()));
     }
 
     /** As an operator of production. The leader has not seen it yet. */

@@ -21,10 +21,8 @@ import dev.myriarch.fleet.assignment.TestRevisions;
 import dev.myriarch.fleet.assignment.pg.AssignmentStorePg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.lib.base.UuidV7;
-import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.retention.RetainedData;
 import dev.myriarch.platform.retention.pg.RetentionStorePg;
-import dev.myriarch.platform.system.pg.ReplicasPg;
 import dev.myriarch.testing.DirectBus;
 import dev.myriarch.testing.TestRepository;
 import java.lang.reflect.InvocationHandler;
@@ -435,23 +433,6 @@ class FleetRevertsPgTest {
         assertThatThrownBy(() -> lab.act(OperatorAction.APPROVE, "user:bob"))
                 .hasMessageContaining("you wrote the commit");
         lab.finish();
-    }
-
-    @Test
-    void revertIsRejectedWhileAReplicaOfAnEarlierVersionRuns() {
-        lab.finishBad(RevertLab.WAVES);
-        new ReplicasPg(fleet.database(), Duration.ofMinutes(1))
-                .heartbeat("new", "2", true, 0, Instant.EPOCH);
-        fleet.database()
-                .update(
-                        """
-                        INSERT INTO replicas (id, version, leader, connections, started_at, heartbeat_at)
-                        VALUES ('old', '1', false, 0, now(), now())
-                        """,
-                        Jdbc.Binder.NONE);
-
-        assertThatThrownBy(() -> lab.revert("", false))
-                .hasMessageContaining("fleets: old; finish the upgrade");
     }
 
     @Test

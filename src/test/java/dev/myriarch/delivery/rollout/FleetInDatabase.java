@@ -77,7 +77,6 @@ import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.DisconnectCause;
 import dev.myriarch.platform.domain.RemoteConfigStatus;
 import dev.myriarch.platform.domain.ServerAvailability;
-import dev.myriarch.platform.system.pg.ReplicasPg;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.DirectBus;
 import dev.myriarch.testing.ReusedDatabase;
@@ -345,7 +344,6 @@ public final class FleetInDatabase implements AutoCloseable {
                 new RevertStorePg(database()),
                 rollouts(),
                 new RequestedRollouts(runner, new RolloutViewsPg(database()), clock),
-                new ReplicasPg(database(), Duration.ofMinutes(1))::withoutPins,
                 bus,
                 clock);
     }
@@ -534,7 +532,7 @@ public final class FleetInDatabase implements AutoCloseable {
                         rollouts(),
                         new RolloutViewsPg(database()),
                         new AnalysisSoakWatches(watch)),
-                new HotfixCheck(revisions.store(), List::of, clock),
+                new HotfixCheck(revisions.store(), clock),
                 new PromotionReconciler.Effects(
                         snapshot::reload,
                         assignment::reassign,

@@ -30,7 +30,6 @@ import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.Principal;
 import dev.myriarch.platform.domain.Rights;
 import dev.myriarch.platform.domain.Role;
-import dev.myriarch.platform.system.pg.ReplicasPg;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.testing.TestRepository;
@@ -97,9 +96,7 @@ final class TemporaryChangeFixture implements AutoCloseable {
                                 flows(),
                                 hash -> Optional.ofNullable(harness.rendered.get(hash)),
                                 () -> Optional.of("incident").filter(_ -> harness.readOnly),
-                                "UTC"),
-                        new ReplicasPg(database.database(), Duration.ofHours(1))
-                                ::withoutTemporaryChanges),
+                                "UTC")),
                 own.writer(),
                 () -> Optional.of(snapshot),
                 RecordsEndpoint::newToken,

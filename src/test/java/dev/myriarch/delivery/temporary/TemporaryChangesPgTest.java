@@ -33,7 +33,6 @@ import dev.myriarch.platform.audit.AuditEvent;
 import dev.myriarch.platform.domain.Principal;
 import dev.myriarch.platform.domain.Rights;
 import dev.myriarch.platform.domain.Role;
-import dev.myriarch.platform.system.pg.ReplicasPg;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.TestDatabase;
 import java.time.Duration;
@@ -359,20 +358,6 @@ class TemporaryChangesPgTest {
         server.history = flow(empty);
         server.after(Duration.ZERO);
         assertRemoves(change);
-    }
-
-    @Test
-    void nothingStartsWhileAReplicaRunsAnOlderRelease() {
-        ReplicasPg replicas = new ReplicasPg(DATABASE.database(), Duration.ofHours(1));
-        replicas.heartbeat("a", "1.0.0", true, 0, Instant.EPOCH);
-        assertThat(server.obstacle(ADMIN, TAP)).isEmpty();
-
-        // The heartbeat of an older release, after a rollback under the same name.
-        update("UPDATE replicas SET heartbeat_at = heartbeat_at + interval '1 second'");
-        assertThat(reason(ADMIN, TAP)).contains("the replica a runs a release without taps");
-
-        replicas.heartbeat("a", "1.0.0", true, 0, Instant.EPOCH);
-        assertThat(server.obstacle(ADMIN, TAP)).isEmpty();
     }
 
     @Test

@@ -164,6 +164,35 @@ class MigrationsPgTest {
     }
 
     @Test
+    void upgradeExcludesRelease060OnceItHasStoppedAndKeepsRelease070() {
+        Migrations of060 = new Migrations(test.url(), CLOCK, Migration.embedded().subList(0, 77));
+        Migrations of070 = new Migrations(test.url(), CLOCK, Migration.embedded().subList(0, 79));
+        of060.prepare(true);
+        test.database()
+                .update(
+                        """
+                        INSERT INTO replicas (id, version, leader, connections, started_at, heartbeat_at) VALUES
+                          ('old', '0.1.0-SNAPSHOT', true, 0, now(), now()),
+                          ('killed', '0.1.0-SNAPSHOT', false, 0, now(), now() - interval '2 minutes'),
+                          ('latest', '0.7.0-SNAPSHOT', false, 0, now(), now())
+                        """,
+                        Jdbc.Binder.NONE);
+
+        assertThatThrownBy(() -> embedded.prepare(true))
+                .isInstanceOf(SchemaException.class)
+                .hasMessageContaining("release 0.6.0 or earlier: old; stop them");
+        assertThat(of060.prepare(true).version()).isEqualTo(79);
+
+        test.database().update("DELETE FROM replicas WHERE id = 'old'", Jdbc.Binder.NONE);
+        embedded.prepare(true);
+
+        assertThat(of070.prepare(true).version()).isEqualTo(embedded.level());
+        assertThatThrownBy(() -> of060.prepare(true))
+                .isInstanceOf(SchemaException.class)
+                .hasMessageContaining("needs a myriarchd with schema level 79 or higher");
+    }
+
+    @Test
     void schemaWithoutItsLevelIsDamaged() {
         embedded.prepare(true);
         test.database().update("DELETE FROM schema_compat", Jdbc.Binder.NONE);

@@ -14,17 +14,12 @@ import dev.myriarch.platform.gen.ActionPlanCommitDto;
 import dev.myriarch.platform.gen.ActionPlanDto;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /**
  * Action plans as the API shows them. They list only commits that change the fleet, which every
  * user of the fleet may see. Thread-safe.
- *
- * @param isUpgrading whether a live replica of another version could reject a request with a plan
- *     ID
  */
-public record ActionPlanBodies(
-        RenderedConfigs rendered, SecretRedactor redactor, BooleanSupplier isUpgrading) {
+public record ActionPlanBodies(RenderedConfigs rendered, SecretRedactor redactor) {
     private static final int MAX_CHANGES = 10;
 
     /**
@@ -36,12 +31,7 @@ public record ActionPlanBodies(
         CommitDelta commits = target.commits();
         FleetDiff diff = target.diff();
         return ActionPlanDto.withFleet(target.fleet())
-                .planId(
-                        Optional.of(id)
-                                .filter(_ ->
-                                        !id.isEmpty()
-                                                && refusal.isEmpty()
-                                                && !isUpgrading.getAsBoolean()))
+                .planId(Optional.of(id).filter(_ -> !id.isEmpty() && refusal.isEmpty()))
                 .summary(refusal.isEmpty() ? plan.summary() : refusal)
                 .refusal(Optional.of(refusal).filter(each -> !each.isEmpty()))
                 .to(target.revision())

@@ -15,21 +15,15 @@ import dev.myriarch.platform.gen.PromotionPlanVersionDto;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
  * Promotion plans as the API shows them. They list only commits that change the fleet, which every
  * user of the fleet may see. Thread-safe.
- *
- * @param olderReplicas names of live replicas that would reject a request with a plan ID
  */
 public record PromotionPlanBodies(
-        CommitHistory commits,
-        RevisionLabels labels,
-        ActionPlanBodies actions,
-        Supplier<List<String>> olderReplicas) {
+        CommitHistory commits, RevisionLabels labels, ActionPlanBodies actions) {
     PromotionPlanDto plan(PromotionPlan plan, PromotionRefusals refusals) {
         PromotionChoice choice = plan.choice();
         UnaryOperator<String> labelled = labels.inTexts(choice.promotion().fleet());
@@ -39,9 +33,7 @@ public record PromotionPlanBodies(
         Optional<ActionPlanDto> action =
                 plan.action().map(each -> actions.plan(each, choice.id(), refusal.orElse("")));
         return PromotionPlanDto.withFleet(choice.promotion().fleet())
-                .planId(
-                        Optional.of(choice.id())
-                                .filter(_ -> refusal.isEmpty() && olderReplicas.get().isEmpty()))
+                .planId(Optional.of(choice.id()).filter(_ -> refusal.isEmpty()))
                 .revision(choice.revision())
                 .hotfix(choice.isHotfix())
                 .from(choice.promotion().revision())

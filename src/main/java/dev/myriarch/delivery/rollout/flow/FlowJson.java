@@ -10,7 +10,6 @@ import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.JsonObject;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,16 +21,9 @@ import java.util.function.Function;
 public final class FlowJson {
     private FlowJson() {}
 
-    /** With the schedule that a replica of release 0.3.0 reads: it finds a round due. */
     public static Value write(WaveFlow flow) {
         return new Value.Mapping(
                 Map.of(
-                        "nextAt",
-                        Value.of(Instant.EPOCH.toString()),
-                        "observedSince",
-                        Value.of(Instant.EPOCH.toString()),
-                        "settled",
-                        Value.of(0),
                         "volumeDrop",
                         Value.of(flow.volumeDrop().orElse("")),
                         "failed",

@@ -173,10 +173,6 @@ final class AgentSql {
             """
                     .formatted(LAST_SEEN, COUNT_SHORT_RUN.formatted(LAST_SEEN));
 
-    /** A replica of a version that reads when agents were heard from their own rows only. */
-    static final String OLDER_REPLICA =
-            "SELECT id FROM replicas WHERE knew_online_agents_at IS DISTINCT FROM heartbeat_at LIMIT 1";
-
     /** Returns those that are left for {@link #TOUCH}. */
     static final String HEAR =
             "SELECT id FROM online_agents_hear(?::uuid[], ?::text[]::timestamptz[]) AS id";

@@ -321,10 +321,7 @@ public final class AgentStorePg implements AgentStore {
                         .sorted(Map.Entry.comparingByValue())
                         .map(Map.Entry::getKey)
                         .toList();
-        boolean isUpgrading =
-                database.one(AgentSql.OLDER_REPLICA, Jdbc.Binder.NONE, _ -> true).isPresent();
-        return touch(
-                AgentSql.TOUCH, isUpgrading ? all : touch(AgentSql.HEAR, all, lastSeen), lastSeen);
+        return touch(AgentSql.TOUCH, touch(AgentSql.HEAR, all, lastSeen), lastSeen);
     }
 
     /** Returns those that the statement left out. */

@@ -17,6 +17,11 @@ import java.util.stream.Collectors;
  * database. Thread-safe.
  */
 public final class ReplicasPg implements Replicas {
+    /**
+     * Only replicas of 0.7.0 read {@code follows_pins} and the {@code knew_*_at} columns. Without
+     * them, those reject reverts, restarts, hotfixes and taps. Write them until a migration raises
+     * the compatibility level above 79.
+     */
     private static final String HEARTBEAT =
             """
             INSERT INTO replicas (id, version, leader, connections, started_at, heartbeat_at, knew_online_agents_at,
@@ -74,24 +79,6 @@ public final class ReplicasPg implements Replicas {
             LIMIT 1
             """
                     .formatted(DRAINING_KEY);
-
-    private static final String WITHOUT_PINS =
-            """
-            SELECT id FROM replicas
-            WHERE NOT follows_pins AND heartbeat_at > clock_timestamp() - ? * interval '1 millisecond' ORDER BY id
-            """;
-
-    private static final String WITHOUT_TEMPORARY_CHANGES =
-            """
-            SELECT id FROM replicas WHERE knew_temporary_changes_at IS DISTINCT FROM heartbeat_at
-              AND heartbeat_at > clock_timestamp() - ? * interval '1 millisecond' ORDER BY id
-            """;
-
-    private static final String WITHOUT_HOTFIXES =
-            """
-            SELECT id FROM replicas WHERE knew_hotfixes_at IS DISTINCT FROM heartbeat_at
-              AND heartbeat_at > clock_timestamp() - ? * interval '1 millisecond' ORDER BY id
-            """;
 
     private static final String VERSION =
             """
@@ -168,26 +155,6 @@ public final class ReplicasPg implements Replicas {
                 ACCEPTING_PEERS,
                 parameters -> parameters.text(id).bigint(timeout.toMillis()),
                 ReplicasPg::replica);
-    }
-
-    /** The names of live replicas whose version knows neither pins nor restarts of fleets. */
-    public List<String> withoutPins() {
-        return names(WITHOUT_PINS);
-    }
-
-    /** The names of live replicas whose version knows neither taps nor debug logs. */
-    public List<String> withoutTemporaryChanges() {
-        return names(WITHOUT_TEMPORARY_CHANGES);
-    }
-
-    /** The names of live replicas whose version knows neither hotfixes nor promotion plans. */
-    public List<String> withoutHotfixes() {
-        return names(WITHOUT_HOTFIXES);
-    }
-
-    private List<String> names(String query) {
-        return jdbc.list(
-                query, parameters -> parameters.bigint(timeout.toMillis()), row -> row.text("id"));
     }
 
     /** What the database runs that the replicas share. */

@@ -338,7 +338,7 @@ final class DeclaredChangePgTest {
         new SoakSkips(
                         database.promotionStore(),
                         revisions,
-                        new HotfixCheck(revisions, List::of, database.clock()))
+                        new HotfixCheck(revisions, database.clock()))
                 .skip(
                         "f",
                         new PromotionChoice.Request(

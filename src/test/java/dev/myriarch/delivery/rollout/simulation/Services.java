@@ -74,7 +74,6 @@ record Services(
                         stores,
                         rollouts,
                         new RequestedRollouts(runner, views, world::now),
-                        List::of,
                         bus,
                         world::now),
                 stopped,

@@ -84,7 +84,7 @@ final class SimulatedPromotions implements PromotionStore, SoakWatches {
                                 fleet -> world.store().rollouts(fleet).reversed(),
                                 (_, _, _) -> false,
                                 this),
-                        new HotfixCheck(world.revisions().cache().store(), List::of, world::now),
+                        new HotfixCheck(world.revisions().cache().store(), world::now),
                         new PromotionReconciler.Effects(
                                 () -> Optional.of(active()),
                                 ids -> {

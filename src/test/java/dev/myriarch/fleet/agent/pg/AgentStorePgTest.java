@@ -23,7 +23,6 @@ import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.DisconnectCause;
 import dev.myriarch.platform.domain.RemoteConfigStatus;
 import dev.myriarch.platform.domain.Severity;
-import dev.myriarch.platform.system.pg.ReplicasPg;
 import dev.myriarch.testing.AgentEvents;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.Await;
@@ -391,29 +390,7 @@ class AgentStorePgTest {
     }
 
     @Test
-    void heartbeatsAreWrittenWhereAReplicaOfTheVersionBeforeReadsThem() {
-        AgentId id = online("newer");
-        ReplicasPg replicas = new ReplicasPg(DATABASE.database(), Duration.ofMinutes(1));
-        replicas.heartbeat("goes-back", "2", false, 0, NOW);
-        STORE.touchLastSeen(Map.of(id, NOW.plusSeconds(1)));
-        assertThat(lastSeenInRow(id)).isEqualTo(NOW);
-
-        // It crashed, and the version before has started under its name.
-        int _ =
-                DATABASE.database()
-                        .update(
-                                "UPDATE replicas SET heartbeat_at = clock_timestamp()",
-                                Jdbc.Binder.NONE);
-        STORE.touchLastSeen(Map.of(id, NOW.plusSeconds(20)));
-        replicas.remove("goes-back");
-
-        assertThat(lastSeenInRow(id)).isEqualTo(NOW.plusSeconds(20));
-        assertThat(STORE.markStaleOffline(NOW.plusSeconds(10), NOW, each -> event(each, "silent")))
-                .doesNotContain(id);
-    }
-
-    @Test
-    void aHeartbeatIsKeptWhenAReplicaOfTheVersionBeforeTakesItsAgentOffline() {
+    void aHeartbeatIsKeptWhenAnyStatementTakesItsAgentOffline() {
         AgentId id = online("reaped");
         STORE.touchLastSeen(Map.of(id, NOW.plusSeconds(5)));
 

@@ -70,6 +70,25 @@ final class ReplicasPgTest {
     }
 
     @Test
+    void everyHeartbeatHasTheColumnsThatRelease070Reads() {
+        for (int beat = 0; beat < 2; beat++) {
+            replicas.heartbeat("e", "1.0.0", false, 0, STARTED);
+            assertThat(
+                            DATABASE.database()
+                                    .one(
+                                            """
+                                            SELECT follows_pins AND heartbeat_at = ALL (
+                                              ARRAY[knew_online_agents_at, knew_temporary_changes_at, knew_hotfixes_at]) AS is_current
+                                            FROM replicas WHERE id = 'e'
+                                            """,
+                                            _ -> {},
+                                            row -> row.bool("is_current")))
+                    .contains(true);
+        }
+        assertThat(replicas.remove("e")).isTrue();
+    }
+
+    @Test
     void aReplicaIsAliveWhileItIsHeard() {
         replicas.heartbeat("b", "1.0.0", true, 5, STARTED);
         replicas.heartbeat("a", "1.0.0", false, 0, STARTED);
