@@ -56,7 +56,7 @@ final class PackageLab {
         lab.<AutoCloseable>closeLater(() -> mirror.stop(0));
     }
 
-    static boolean isDebian12() {
+    private static boolean isDebian12() {
         return "12".equals(System.getenv("CHECK_DEBIAN"));
     }
 

@@ -24,16 +24,9 @@ final class PackageUpgradeTasks implements HostTasks {
                 """
                         .formatted(lab.mirrorUrl()));
         server.install(RELEASED);
-        // The first option keeps a release that tests its source of releases from calling GitHub.
         server.initWithOptions(
-                "$(myriarchd init --help | grep -om1 -e --skip-release-check) --private-ca --git-ca-file "
-                        + PackageLab.COMPANY_CA);
-        if (canStart(server)) {
-            upgradeWithHost(server, company);
-        } else {
-            server.upgrade(PackageLab.NEW);
-            passed("the upgrade repairs an installation that this systemd could not start");
-        }
+                "--skip-release-check --private-ca --git-ca-file " + PackageLab.COMPANY_CA);
+        upgradeWithHost(server, company);
         assertThat(machine.run("myriarchd init"))
                 .contains("loaded by the service")
                 .doesNotContain("WARNING");
@@ -41,18 +34,6 @@ final class PackageUpgradeTasks implements HostTasks {
         machine.start();
         server.awaitReady();
         passed("the old settings pass the new check, and the server starts at boot");
-    }
-
-    /** A release without this unit cannot pass its secrets before systemd 251. */
-    private static boolean canStart(PackagedServer server) {
-        Machine machine = server.machine();
-        if (PackageLab.isDebian12()
-                || machine.attempt("systemctl cat myriarchd-credentials").status() == 0) {
-            return true;
-        }
-        machine.attempt("systemctl enable --now myriarchd");
-        server.await("journalctl -u myriarchd", "CREDENTIALS");
-        return false;
     }
 
     private static void upgradeWithHost(PackagedServer server, PackageLab company)
