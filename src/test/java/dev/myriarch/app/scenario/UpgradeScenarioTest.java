@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -112,6 +113,35 @@ class UpgradeScenarioTest {
         approve(2);
         assertCompleted(rollouts().latest(FLEET).orElseThrow());
         assertThat(records()).containsAll(before);
+        stopOldest();
+        stopOldest();
+    }
+
+    @Test
+    void theReleaseBeforeRevertsAFleetByAPlanOfThisBuild() {
+        start(CURRENT);
+        cluster.change("1234ms");
+        Value _ = rollouts().await(FLEET, "waiting_approval");
+        String fleet = "/fleets/" + FLEET;
+        String planId =
+                Await.present(
+                        "this build plans a revert",
+                        SOON,
+                        () ->
+                                Optional.of(
+                                                ApiClient.text(
+                                                        replicas.getLast()
+                                                                .api()
+                                                                .get(fleet + "/revert-plan"),
+                                                        "plan.planId"))
+                                        .filter(id -> !id.isEmpty()));
+
+        String request = "{\"reason\": \"test\", \"expedite\": true, \"planId\": \"%s\"}";
+        assertThat(api().post(fleet + "/actions/revert", request.formatted("0"))).isEqualTo(409);
+        assertThat(api().post(fleet + "/actions/revert", request.formatted(planId)))
+                .isBetween(200, 299);
+
+        Value _ = rollouts().await(FLEET, "completed");
         stopOldest();
         stopOldest();
     }
