@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.history.RevisionLabels;
-import dev.myriarch.delivery.history.UndoReason;
 import dev.myriarch.delivery.history.pg.HistoryStorePg;
 import dev.myriarch.fleet.gitops.pg.CommitHistoryPg;
 import dev.myriarch.lib.base.Value;
@@ -739,7 +738,7 @@ final class CommitActionsPgTest {
     void revertWithTheReasonOfAnUndoNamesNoUndoneCommit() {
         String good = world.git.head().shortSha();
         run("push pay-staging.queue=v1; wait 6");
-        String reason = UndoReason.of(world.git.head().sha(), "copied");
+        String reason = "undo of %s: copied".formatted(world.git.head().sha().substring(0, 12));
         run("push pay.batch=v2");
 
         output(

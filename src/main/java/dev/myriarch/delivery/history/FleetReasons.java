@@ -119,7 +119,7 @@ final class FleetReasons {
     static HistoryReason pinned(Pin pin, FleetHistory history, int index, FleetFacts facts) {
         int first = history.indexOf(pin.revision(), Instant.MAX, facts.syncs()) + 1;
         int last = history.indexOf(pin.reverted().revision(), Instant.MAX, facts.syncs());
-        Optional<String> undone = UndoReason.commitIn(pin.request().reason());
+        Optional<String> undone = pin.request().undoneCommit();
         Optional<HistoryEntry.OwnCommit> commit =
                 undone.flatMap(prefix ->
                         history.entries().stream()

@@ -1,30 +1,31 @@
 package dev.myriarch.delivery.history;
 
-import dev.myriarch.lib.base.names.LegacyTexts;
+import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.lib.base.names.ShortRevision;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * The reason of a pin that {@code commit undo} has made. It begins with the commit, for which a pin
- * has no field, so the rollout and the audit log name the commit too. Pure.
+ * Creates the requests of pins. The reason of an undo begins with the commit, so that the rollout
+ * and the audit log name it too. The database derives {@code fleet_pins.undone_commit} from that
+ * prefix, and replicas of 0.7.0 parse it, so no other reason may have it. Pure.
  */
 public final class UndoReason {
+    private static final Pattern PREFIX = Pattern.compile("undo of [0-9a-f]{12}: ");
+
     private UndoReason() {}
 
-    public static String of(String commit, String operatorsReason) {
-        return LegacyTexts.undoReason(commit, operatorsReason);
+    public static Pin.Request ofUndo(
+            String commit, String by, String operatorsReason, boolean expedited, Instant at) {
+        String digits = ShortRevision.of(commit);
+        String reason = "undo of %s: %s".formatted(digits, operatorsReason);
+        return new Pin.Request(by, reason, expedited, at, Optional.of(digits));
     }
 
-    /** The reason of any other pin. It gets a prefix if it would be read as that of an undo. */
-    public static String escape(String operatorsReason) {
-        return commitIn(operatorsReason).isPresent()
-                ? "revert: " + operatorsReason
-                : operatorsReason;
-    }
-
-    /**
-     * The first digits of the hash. Earlier releases escaped nothing, so use it only for advice.
-     */
-    public static Optional<String> commitIn(String reason) {
-        return LegacyTexts.undoneCommit(reason);
+    public static Pin.Request ofRevert(
+            String by, String operatorsReason, boolean expedited, Instant at) {
+        String escape = PREFIX.matcher(operatorsReason).lookingAt() ? "revert: " : "";
+        return new Pin.Request(by, escape + operatorsReason, expedited, at);
     }
 }

@@ -75,11 +75,7 @@ public record Observations(
          * It has not started, and its rollback target is the configuration of a revert that was
          * superseded before it reached the agent.
          */
-        MISSED_REVERT,
-        /**
-         * Its rollback failed because the agent stayed offline, and its message has no other error.
-         */
-        STAYED_OFFLINE
+        MISSED_REVERT
     }
 
     public Observations {
@@ -261,8 +257,6 @@ public record Observations(
             entries.put("isUnproven", Value.of(true));
         } else if (hasMissedRevert()) {
             entries.put("missedRevert", Value.of(true));
-        } else if (mark == Mark.STAYED_OFFLINE) {
-            entries.put("stayedOffline", Value.of(true));
         } else if (mark != Mark.NONE) {
             entries.put(isSuspect() ? "isSuspect" : "wasRolledBack", Value.of(true));
         }
@@ -312,9 +306,6 @@ public record Observations(
         }
         if (stored.optionalFlag("wasRolledBack").orElse(false)) {
             return Mark.ROLLED_BACK;
-        }
-        if (stored.optionalFlag("stayedOffline").orElse(false)) {
-            return Mark.STAYED_OFFLINE;
         }
         if (stored.optionalFlag("isBaked").orElse(false)) {
             return Mark.BAKED_SUSPECT;

@@ -1,14 +1,13 @@
 package dev.myriarch.delivery.rollout;
 
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.LegacyTexts;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
  * The code of a rollout's status reason, for the reasons that a decision depends on. It is an
  * annotation with a copy of the reason, and applies only while the rollout has that reason. So
- * every later status ends it, also one from a replica that does not know the annotation.
+ * every later status ends it.
  */
 public enum StatusCause {
     /** An operator has paused this rollout, or an earlier one whose change it still has. */
@@ -35,21 +34,6 @@ public enum StatusCause {
     }
 
     public boolean isOf(Rollout rollout) {
-        return rollout.annotations().at(ANNOTATION).equals(note(rollout.state().reason()))
-                || isInLegacyReason(rollout);
-    }
-
-    private boolean isInLegacyReason(Rollout rollout) {
-        String reason = rollout.state().reason();
-        boolean hasStarted = rollout.state().startedAt().isPresent();
-        boolean mayBeCarried =
-                hasStarted
-                        || rollout.annotations().entries().containsKey(OperatorPause.CARRIED_FROM);
-        return switch (this) {
-            case OPERATOR_PAUSE ->
-                    LegacyTexts.isOperatorPause(reason)
-                            || (mayBeCarried && LegacyTexts.isCarriedPause(reason, hasStarted));
-            case DELETED_WHILE_PAUSED -> LegacyTexts.isDeletedWhilePaused(reason);
-        };
+        return rollout.annotations().at(ANNOTATION).equals(note(rollout.state().reason()));
     }
 }

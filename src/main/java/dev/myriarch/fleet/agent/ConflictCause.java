@@ -1,10 +1,11 @@
 package dev.myriarch.fleet.agent;
 
-import dev.myriarch.lib.base.names.LegacyTexts;
-
 /** Why the server rejected a claim on an agent's instance UID. */
 public sealed interface ConflictCause {
-    /** One line for users. */
+    /**
+     * One line for users. The database derives {@code agents.conflict_cause} from it, and replicas
+     * of 0.7.0 compare it.
+     */
     String text();
 
     record AnotherCredential() implements ConflictCause {
@@ -24,21 +25,4 @@ public sealed interface ConflictCause {
 
     /** Two machines have run with the agent's identity at the same time. */
     record Copy(String text) implements ConflictCause {}
-
-    /** The value of the column, by which replicas of every release recognize the cause. */
-    default String stored() {
-        return switch (this) {
-            case AnotherCredential _ -> LegacyTexts.ANOTHER_CREDENTIAL;
-            case SecondAgent _ -> LegacyTexts.SECOND_AGENT;
-            case Copy(String text) -> text;
-        };
-    }
-
-    static ConflictCause ofStored(String stored) {
-        return switch (stored) {
-            case LegacyTexts.ANOTHER_CREDENTIAL -> new AnotherCredential();
-            case LegacyTexts.SECOND_AGENT -> new SecondAgent();
-            default -> new Copy(stored);
-        };
-    }
 }

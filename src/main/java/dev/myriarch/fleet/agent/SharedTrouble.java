@@ -8,6 +8,7 @@ import java.util.List;
  *
  * @param isDroppingData whether they are unhealthy because they drop data
  * @param cause empty when the state says it all
+ * @param tiedFleets the fleets that match them with the same priority; empty in any other state
  * @param agents how many there are
  * @param examples a few of them, by host name
  */
@@ -15,9 +16,11 @@ public record SharedTrouble(
         AgentState state,
         boolean isDroppingData,
         String cause,
+        List<String> tiedFleets,
         long agents,
         List<Example> examples) {
     public SharedTrouble {
+        tiedFleets = List.copyOf(tiedFleets);
         examples = List.copyOf(examples);
     }
 

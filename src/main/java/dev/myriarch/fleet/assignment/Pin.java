@@ -2,6 +2,7 @@ package dev.myriarch.fleet.assignment;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -57,8 +58,19 @@ public record Pin(
     /**
      * @param by reference of a principal
      * @param expedited the rollout skips approvals and maintenance windows
+     * @param undoneCommit the first 12 digits of the commit of an undo; empty for a revert
      */
-    public record Request(String by, String reason, boolean expedited, Instant at) {}
+    public record Request(
+            String by,
+            String reason,
+            boolean expedited,
+            Instant at,
+            Optional<String> undoneCommit) {
+        /** The request of a revert. */
+        public Request(String by, String reason, boolean expedited, Instant at) {
+            this(by, reason, expedited, at, Optional.empty());
+        }
+    }
 
     /** Whether agents are assigned the pinned revision. */
     public boolean holds() {
@@ -89,7 +101,13 @@ public record Pin(
 
     /** For a new fleet or after a fix. Other agents may need it by now, so it is not expedited. */
     public Pin requestedAgain(String name, UUID newId) {
-        Request again = new Request(request.by(), request.reason(), false, request.at());
+        Request again =
+                new Request(
+                        request.by(),
+                        request.reason(),
+                        false,
+                        request.at(),
+                        request.undoneCommit());
         return new Pin(newId, name, State.REQUESTED, revision, declaredAs, reverted, again);
     }
 

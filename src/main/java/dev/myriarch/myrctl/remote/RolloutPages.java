@@ -1,6 +1,5 @@
 package dev.myriarch.myrctl.remote;
 
-import dev.myriarch.lib.base.names.LegacyTexts;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import dev.myriarch.platform.gen.view.RolloutPageView;
 import java.util.ArrayList;
@@ -32,6 +31,6 @@ public final class RolloutPages {
 
     /** Whether the server is of an earlier release, which rejects a request for host rollouts. */
     public static boolean isWithoutHostRollouts(RemoteException refusal) {
-        return LegacyTexts.isUnknownParameter(String.valueOf(refusal.getMessage()));
+        return String.valueOf(refusal.getMessage()).contains("unknown query parameter");
     }
 }

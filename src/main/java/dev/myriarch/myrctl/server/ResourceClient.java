@@ -2,7 +2,6 @@ package dev.myriarch.myrctl.server;
 
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.LegacyTexts;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RemoteException;
@@ -58,7 +57,7 @@ record ResourceClient(RestClient server, ResourceTable kind) {
             return pages(filters, limit);
         } catch (RemoteException e) {
             if (!filters.contains(STRICT)
-                    || !LegacyTexts.isUnknownParameter(String.valueOf(e.getMessage()))) {
+                    || !String.valueOf(e.getMessage()).contains("unknown query parameter")) {
                 throw e;
             }
             // The server of an earlier release has only one kind of search.

@@ -1,7 +1,6 @@
 package dev.myriarch.updater.install;
 
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.LegacyTexts;
 import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.updater.install.Progress.State;
 import dev.myriarch.updater.install.Progress.Step;
@@ -78,10 +77,13 @@ final class StoredProgress {
                                             stored.optionalFlag("cancelled")
                                                     .orElseGet(() ->
                                                             stored.flag("hostWorks")
-                                                                    && LegacyTexts
-                                                                            .isCancelledUpdate(
-                                                                                    error)));
+                                                                    && isCancelledUpdate(error)));
                         });
+    }
+
+    /** Updaters up to 0.6.0 write no flag into a host's file. Never reword this sentence. */
+    private static boolean isCancelledUpdate(String error) {
+        return error.endsWith("the update was cancelled");
     }
 
     private static Step step(JsonObject stored) {

@@ -30,7 +30,6 @@ import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.PromotionOrder;
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.names.HostSecretNames;
-import dev.myriarch.lib.base.names.LegacyTexts;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.domain.IssueCode;
@@ -223,7 +222,7 @@ public record PlanBodies(
     private GitOpsPlanPinDto pin(AssignmentDryRun.PinOutcome outcome) {
         Pin pin = outcome.pin();
         Optional<String> label = Optional.of(labels.apply(pin.fleet(), pin.revision()));
-        Optional<String> undone = LegacyTexts.undoneCommit(pin.request().reason());
+        Optional<String> undone = pin.request().undoneCommit();
         return switch (outcome.verdict()) {
             case FleetRenderer.Verdict.Ends _ ->
                     GitOpsPlanPinDto.withFleet(pin.fleet())

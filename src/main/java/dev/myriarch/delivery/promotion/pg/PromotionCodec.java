@@ -12,7 +12,6 @@ import dev.myriarch.fleet.assignment.FleetChange.Setting;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.PromotedRevision;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.LegacyTexts;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.json.JsonObject;
 import java.time.Duration;
@@ -206,8 +205,9 @@ final class PromotionCodec {
                 stored.flag("idle"),
                 unproven,
                 stored.optionalFlag("needsOperator").orElse(false),
+                // No migration may add the flag to this column.
                 stored.optionalFlag("renamed")
-                        .orElseGet(() -> LegacyTexts.includesRename(unproven)));
+                        .orElseGet(() -> unproven.containsAll(Proof.ENDED_BY_RENAME.unproven())));
     }
 
     /** The hashes in one text: both digests, then three for each setting. */

@@ -47,8 +47,13 @@ public record CommitActionRunner(
             try {
                 switch (change) {
                     case FleetAction.Revert revert -> {
-                        String why = UndoReason.of(request.commit().commit().sha(), reason);
-                        var wanted = new Pin.Request(by.reference(), why, isExpedited, now);
+                        Pin.Request wanted =
+                                UndoReason.ofUndo(
+                                        request.commit().commit().sha(),
+                                        by.reference(),
+                                        reason,
+                                        isExpedited,
+                                        now);
                         pins.put(
                                 new FleetReverts(context)
                                         .revert(

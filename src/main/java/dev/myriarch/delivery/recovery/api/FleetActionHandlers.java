@@ -143,8 +143,7 @@ public final class FleetActionHandlers {
                         found.active(),
                         found.name(),
                         plans.revert(),
-                        new Pin.Request(
-                                caller.reference(), UndoReason.escape(reason), expedite, now));
+                        UndoReason.ofRevert(caller.reference(), reason, expedite, now));
         RevertProgress progress = new RevertProgress(context);
         progress.await(List.of(pin));
         RevertProgress.Result result =

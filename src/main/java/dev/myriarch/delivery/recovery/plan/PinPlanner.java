@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.recovery.plan;
 
-import dev.myriarch.delivery.history.UndoReason;
 import dev.myriarch.delivery.recovery.FleetDiff;
 import dev.myriarch.delivery.recovery.RevertPlan;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -158,7 +157,7 @@ public record PinPlanner(ActionPlanner planner) {
     static boolean areOnlyLaterCommits(
             List<FleetCommit> restored, Pin pin, List<FleetCommit> all, FleetRevisions own) {
         List<FleetCommit> later =
-                UndoReason.commitIn(pin.request().reason()).stream()
+                pin.request().undoneCommit().stream()
                         .flatMap(undone ->
                                 all.stream()
                                         .dropWhile(each -> !each.sha().startsWith(undone))

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.recovery.plan;
 
-import dev.myriarch.delivery.history.UndoReason;
 import dev.myriarch.delivery.recovery.FleetContext;
 import dev.myriarch.delivery.rollout.graph.MaskingChange;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
@@ -49,7 +48,7 @@ public final class RepairedUndos {
      * @param commit the active revision, or one that is only previewed
      */
     public boolean include(Pin pin, Snapshot commit) {
-        Optional<String> undone = UndoReason.commitIn(pin.request().reason());
+        Optional<String> undone = pin.request().undoneCommit();
         Optional<Fleet> fleet = commit.fleet(pin.fleet());
         return undone.isPresent()
                 && fleet.isPresent()
@@ -61,7 +60,7 @@ public final class RepairedUndos {
      * a revision after the reverted one.
      */
     public Optional<String> obstacle(Pin pin, Snapshot active) {
-        Optional<String> undone = UndoReason.commitIn(pin.request().reason());
+        Optional<String> undone = pin.request().undoneCommit();
         Optional<Fleet> fleet = active.fleet(pin.fleet());
         explained.keySet().removeIf(name -> active.fleet(name).isEmpty());
         if (undone.isEmpty() || fleet.isEmpty() || !followsLaterCommit(pin, active)) {

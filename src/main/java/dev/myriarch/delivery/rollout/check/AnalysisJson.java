@@ -4,7 +4,6 @@ import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.LegacyTexts;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.platform.domain.AgentId;
@@ -97,8 +96,7 @@ public final class AnalysisJson {
         if (doubt.optionalFlag("noise").orElse(false)) {
             return Analysis.Doubt.Cause.NOISE;
         }
-        return doubt.optionalFlag("noBaseline")
-                        .orElseGet(() -> LegacyTexts.lacksBaseline(doubt.text("text")))
+        return doubt.optionalFlag("noBaseline").orElse(false)
                 ? Analysis.Doubt.Cause.NO_BASELINE
                 : Analysis.Doubt.Cause.OTHER;
     }
@@ -196,19 +194,11 @@ public final class AnalysisJson {
 
     private static CheckFinding.Trait trait(JsonObject stored) {
         Optional<String> name = stored.optionalText("trait");
-        if (name.isPresent()) {
-            // A later release may store others.
-            return Arrays.stream(CheckFinding.Trait.values())
-                    .filter(each -> each.name().equals(name.get()))
-                    .findFirst()
-                    .orElse(CheckFinding.Trait.NONE);
-        }
-        if (LegacyTexts.isAcceptedInAdvance(stored.text("text"))) {
-            return CheckFinding.Trait.IN_ADVANCE;
-        }
-        return LegacyTexts.isSilentLoss(stored.text("text"))
-                ? CheckFinding.Trait.SILENT_LOSS
-                : CheckFinding.Trait.NONE;
+        // A later release may store others.
+        return Arrays.stream(CheckFinding.Trait.values())
+                .filter(each -> name.equals(Optional.of(each.name())))
+                .findFirst()
+                .orElse(CheckFinding.Trait.NONE);
     }
 
     private static Value write(CheckFinding.OtherFleet other) {

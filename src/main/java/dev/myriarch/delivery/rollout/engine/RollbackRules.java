@@ -13,7 +13,6 @@ import dev.myriarch.delivery.rollout.decision.TargetView;
 import dev.myriarch.delivery.rollout.decision.UpdaterView;
 import dev.myriarch.delivery.rollout.decision.Verdict;
 import dev.myriarch.delivery.rollout.decision.Verdict.Becomes;
-import dev.myriarch.lib.base.names.LegacyTexts;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -87,15 +86,10 @@ public final class RollbackRules {
 
     /** Ends the wait of {@link #untilConnected}. */
     static Becomes stayedOffline(DecisionContext context, RolloutTarget target) {
-        Observations marked =
-                target.observations()
-                        .marked(
-                                target.state().message().isEmpty()
-                                        ? Observations.Mark.STAYED_OFFLINE
-                                        : Observations.Mark.NONE);
+        Observations unmarked = target.observations().marked(Observations.Mark.NONE);
         return failed(
                 context,
-                target.with(target.state(), marked),
+                target.with(target.state(), unmarked),
                 TargetReason.OFFLINE.text(),
                 STAYED_OFFLINE);
     }
@@ -103,10 +97,7 @@ public final class RollbackRules {
     /** Without the message of a rollback that failed only because the agent was offline. */
     static RolloutTarget.State withoutOfflineWait(RolloutTarget target, Instant now) {
         RolloutTarget.State state = target.state();
-        boolean isOnlyError =
-                target.observations().mark() == Observations.Mark.STAYED_OFFLINE
-                        || LegacyTexts.isOfflineWait(state.message());
-        return wasOffline(target) && isOnlyError
+        return wasOffline(target) && state.message().equals(STAYED_OFFLINE)
                 ? state.ended(state.status(), state.reason(), "", now)
                 : state;
     }

@@ -4,7 +4,6 @@ import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.RolloutEvent;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
-import dev.myriarch.lib.base.names.LegacyTexts;
 import dev.myriarch.lib.db.Database;
 import java.util.List;
 
@@ -39,8 +38,7 @@ final class OperatorPausesPg {
             SELECT r.id, r.fleet, COALESCE(e.details ->> 'pause', e.text) AS text,
               COALESCE((SELECT id FROM rollouts WHERE id = (e.details ->> 'pausedRollout')::uuid), r.id) AS origin
             FROM unfinished r CROSS JOIN LATERAL (SELECT text, details FROM rollout_events
-              WHERE rollout_id = r.id AND (type = 'paused'
-                  AND (details -> 'pause' IS NOT NULL OR %4$s)
+              WHERE rollout_id = r.id AND (type = 'paused' AND details -> 'pause' IS NOT NULL
                   OR type = 'rolling_back' AND actor <> '%3$s' AND r.kind = 'config' AND r.purpose = 'change')
                 AND id > COALESCE((SELECT max(id) FROM rollout_events
                   WHERE rollout_id = r.id AND type IN ('resumed', 'retried')), 0)
@@ -53,11 +51,7 @@ final class OperatorPausesPg {
                 LIMIT 1) IS NULL END
             ORDER BY r.created_at DESC, r.id
             """
-                    .formatted(
-                            ENDS_PAUSE,
-                            OperatorPause.CARRIED_FROM,
-                            RolloutEvent.SYSTEM,
-                            LegacyTexts.isOperatorPauseSql("text"));
+                    .formatted(ENDS_PAUSE, OperatorPause.CARRIED_FROM, RolloutEvent.SYSTEM);
 
     private OperatorPausesPg() {}
 

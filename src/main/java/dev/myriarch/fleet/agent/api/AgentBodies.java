@@ -16,7 +16,6 @@ import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.LegacyTexts;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.gen.ActionDto;
@@ -357,7 +356,7 @@ final class AgentBodies {
                 .droppingData(trouble.isDroppingData())
                 .cause(trouble.cause())
                 .count(trouble.agents())
-                .fleets(LegacyTexts.tiedFleets(trouble.cause()))
+                .fleets(trouble.tiedFleets())
                 .agents(
                         trouble.examples().stream()
                                 .map(each -> new AgentNameDto(each.id().uuid(), each.hostName()))

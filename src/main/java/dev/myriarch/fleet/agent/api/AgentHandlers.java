@@ -232,6 +232,7 @@ public final class AgentHandlers {
                                 trouble.state(),
                                 false,
                                 nearest,
+                                trouble.tiedFleets(),
                                 trouble.agents(),
                                 trouble.examples()))
                 .orElse(trouble);

@@ -36,7 +36,7 @@ final class AgentRow {
             failed_config_error, failed_config_at, offer_restored_at,
             failures_count_from, desired_fleet, config_sync, created_at, restart_requested_at,
             resync_requested_at, temporary_change, conflict_at,
-            conflict_count, conflict_reason, config_proof, config_proof_offer, config_proof_report,
+            conflict_count, conflict_reason, conflict_cause, config_proof, config_proof_offer, config_proof_report,
             config_proof_paths, linked_collector, link_refusal, short_runs, resume_fingerprint,
             CASE WHEN resume_connection = connection_id AND disconnect_cause = 'replica_stopped'
               THEN resume_sequence END AS resume_sequence,
@@ -86,9 +86,7 @@ final class AgentRow {
                 row.optionalInstant("conflict_at")
                         .map(at ->
                                 new Upkeep.Conflict(
-                                        at,
-                                        row.integer("conflict_count"),
-                                        ConflictCause.ofStored(row.text("conflict_reason")))),
+                                        at, row.integer("conflict_count"), conflictCause(row))),
                 row.optionalUuid("temporary_change"));
     }
 
@@ -201,5 +199,13 @@ final class AgentRow {
             });
         }
         return texts;
+    }
+
+    private static ConflictCause conflictCause(Row row) {
+        return switch (row.optionalText("conflict_cause").orElse("")) {
+            case "another_credential" -> new ConflictCause.AnotherCredential();
+            case "second_agent" -> new ConflictCause.SecondAgent();
+            default -> new ConflictCause.Copy(row.text("conflict_reason"));
+        };
     }
 }

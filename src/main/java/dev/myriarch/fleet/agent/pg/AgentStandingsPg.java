@@ -7,6 +7,7 @@ import dev.myriarch.fleet.agent.SharedTrouble;
 import dev.myriarch.fleet.agent.SyncState;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Row;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.FleetScope;
 import java.util.ArrayList;
@@ -43,7 +44,8 @@ final class AgentStandingsPg {
     /** One row for each example, so that a cause comes up to three times. */
     static final String TROUBLES =
             """
-            SELECT state, cause, is_dropping, agents, agent_id, host_name FROM (
+            SELECT state, cause, is_dropping, agents, agent_id, host_name,
+              to_json(COALESCE(tied_fleets, '{}'))::text AS tied_fleets FROM (
               SELECT state, cause, sum(agents)::bigint AS agents,
                 state = 'unhealthy' AND bool_and(health = 'dropping_data') AS is_dropping
               FROM agent_counts
@@ -52,7 +54,7 @@ final class AgentStandingsPg {
               GROUP BY state, cause HAVING sum(agents) > 0
               ORDER BY agents DESC, state, cause LIMIT ?) AS trouble
             CROSS JOIN LATERAL (
-              SELECT agent_id, host_name FROM troubled_collectors
+              SELECT agent_id, host_name, tied_fleets FROM troubled_collectors
               WHERE state = trouble.state AND hashtext(cause) = hashtext(trouble.cause)
                 AND cause = trouble.cause AND (? OR fleet = ANY (?))
               ORDER BY lower(host_name), agent_id LIMIT ?) AS example
@@ -118,6 +120,7 @@ final class AgentStandingsPg {
                                 row.state(),
                                 row.isDroppingData(),
                                 row.cause(),
+                                row.tiedFleets(),
                                 row.agents(),
                                 examples));
             } else {
@@ -132,6 +135,7 @@ final class AgentStandingsPg {
                 AgentState.of(row.text("state")),
                 row.bool("is_dropping"),
                 row.text("cause"),
+                Json.read(row.text("tied_fleets")).textsOrEmpty(),
                 row.bigint("agents"),
                 List.of(
                         new SharedTrouble.Example(

@@ -445,7 +445,7 @@ public final class AgentStorePg implements AgentStore {
                         parameters
                                 .instant(now)
                                 .integer(claims)
-                                .text(StoredText.of(cause.stored()))
+                                .text(StoredText.of(cause.text()))
                                 .uuid(id.uuid()));
     }
 

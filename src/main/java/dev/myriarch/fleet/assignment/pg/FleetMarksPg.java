@@ -3,7 +3,6 @@ package dev.myriarch.fleet.assignment.pg;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.LegacyTexts;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.StoredText;
 import dev.myriarch.lib.json.JsonObject;
@@ -129,10 +128,7 @@ final class FleetMarksPg {
                         Instant.parse(stored.text("foundAt")),
                         stored.text("finding")),
                 new Mark.Missing(
-                        stored.text("waitsFor"),
-                        stored.optionalFlag("onlyUptime")
-                                .orElseGet(() ->
-                                        LegacyTexts.needsOnlyUptime(stored.text("waitsFor")))),
+                        stored.text("waitsFor"), stored.optionalFlag("onlyUptime").orElse(false)),
                 stored.optionalObject("end").map(FleetMarksPg::end));
     }
 

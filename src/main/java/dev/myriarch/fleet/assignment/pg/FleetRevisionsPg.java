@@ -29,7 +29,7 @@ public final class FleetRevisionsPg {
             """
             SELECT fleet, id, state, revision, reverted_revision, git_range, requested_by, reason, expedited,
               requested_at, pinned_since, checked_revision, remaining::text AS remaining, COALESCE(declared_as, fleet) AS declared_as,
-              COALESCE(reverted_declared_as, fleet) AS reverted_declared_as
+              COALESCE(reverted_declared_as, fleet) AS reverted_declared_as, undone_commit
             FROM fleet_pins p WHERE
             """;
 
@@ -143,7 +143,8 @@ public final class FleetRevisionsPg {
                         row.text("requested_by"),
                         row.text("reason"),
                         row.bool("expedited"),
-                        row.instant("requested_at")));
+                        row.instant("requested_at"),
+                        row.optionalText("undone_commit")));
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.myriarch.fleet.gitops.model;
 
-import dev.myriarch.lib.base.names.LegacyTexts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +21,18 @@ public final class FleetMatcher {
                 fleets = List.copyOf(fleets);
             }
 
-            /** Such as {@code fleets a and b both match, with the same priority 0}. */
+            /**
+             * Such as {@code fleets a and b both match, with the same priority 0}. The database
+             * derives {@code troubled_collectors.tied_fleets} from it, and replicas of 0.7.0 parse
+             * it.
+             */
             public String message() {
-                return LegacyTexts.tie(names(), fleets.getFirst().match().priority());
+                return "fleets %s and %s %s match, with the same priority %d"
+                        .formatted(
+                                String.join(", ", names().subList(0, fleets.size() - 1)),
+                                fleets.getLast().name(),
+                                fleets.size() == 2 ? "both" : "all",
+                                fleets.getFirst().match().priority());
             }
 
             public List<String> names() {

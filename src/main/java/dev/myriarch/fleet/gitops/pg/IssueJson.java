@@ -2,9 +2,7 @@ package dev.myriarch.fleet.gitops.pg;
 
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.LegacyTexts;
 import dev.myriarch.lib.json.JsonObject;
-import dev.myriarch.platform.domain.IssueCode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +21,6 @@ final class IssueJson {
                         issues.stream().limit(LIMIT).<Value>map(IssueJson::value).toList()));
     }
 
-    /** Earlier releases read only the whole {@code message}. */
     private static Value value(Issue issue) {
         Map<String, Value> fields = new LinkedHashMap<>(issue.toValue().entries());
         if (issue.context().kind() != Issue.Context.Kind.NONE) {
@@ -47,39 +44,26 @@ final class IssueJson {
     }
 
     private static Issue issue(JsonObject fields) {
-        String message = fields.text("message");
-        Issue.Context context = context(fields);
-        boolean isOfType = fields.text("code").equals(IssueCode.COMPONENT_FIELD_TYPE.text());
         return new Issue(
                 fields.text("code"),
                 Issue.Severity.of(fields.text("severity")).orElse(Issue.Severity.WARNING),
-                fields.optionalText("text")
-                        .orElseGet(() ->
-                                message.substring(0, message.length() - context.text().length())),
+                fields.optionalText("text").orElseGet(() -> fields.text("message")),
                 fields.text("file"),
                 (int) fields.integer("line", 0, Integer.MAX_VALUE),
                 (int) fields.integer("column", 0, Integer.MAX_VALUE),
                 fields.text("object"),
                 fields.text("path"),
-                context,
-                fields.optionalFlag("acceptedValue")
-                        .orElseGet(() -> isOfType && LegacyTexts.isDurationWithoutUnit(message)));
+                context(fields),
+                fields.optionalFlag("acceptedValue").orElse(false));
     }
 
     private static Issue.Context context(JsonObject fields) {
-        Optional<String> stored = fields.optionalText("context");
-        if (stored.isPresent()) {
-            return context(fields.flag("derived"), stored.get());
+        Optional<String> text = fields.optionalText("context");
+        if (text.isEmpty()) {
+            return Issue.Context.NONE;
         }
-        String message = fields.text("message");
-        int sample = LegacyTexts.sampleContextAt(message);
-        int derived = LegacyTexts.derivedContextAt(message);
-        int start = Math.max(sample, derived);
-        return start < 0 ? Issue.Context.NONE : context(derived > sample, message.substring(start));
-    }
-
-    private static Issue.Context context(boolean isDerived, String text) {
         return new Issue.Context(
-                isDerived ? Issue.Context.Kind.DERIVED : Issue.Context.Kind.SAMPLE, text);
+                fields.flag("derived") ? Issue.Context.Kind.DERIVED : Issue.Context.Kind.SAMPLE,
+                text.get());
     }
 }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class AnalysisJsonTest {
@@ -43,40 +42,10 @@ class AnalysisJsonTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    SILENT_LOSS | otlp: 12% of logs lost: neither sent, failed nor queued
-                    IN_ADVANCE | expected from an earlier stage: volume_fell
-                    NONE | otlp: 12% of logs dropped
-                    """)
-    void readsTheTraitFromTheTextOfAnEarlierRelease(CheckFinding.Trait trait, String text) {
-        String json = AnalysisJson.writeFinding(finding(text));
-
-        assertThat(json).doesNotContain("trait");
-        assertThat(AnalysisJson.readFinding(json).trait()).isEqualTo(trait);
-    }
-
-    @ParameterizedTest
     @EnumSource
     void keepsTheCauseOfADoubtWhateverItsText(Analysis.Doubt.Cause cause) {
         var doubt = new Analysis.Doubt(Optional.of("logs"), "reworded", cause);
 
         assertThat(stored(doubt)).isEqualTo(doubt);
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    true | logs: there are no reports from before the change to compare with
-                    true | logs: otlp sent no logs before the change, so the declared factor cannot be measured
-                    false | logs: no changed agent had traffic for it
-                    """)
-    void readsAMissingBaselineFromTheTextOfAnEarlierRelease(boolean lacksBaseline, String text) {
-        assertThat(stored(new Analysis.Doubt(Optional.of("logs"), text)).lacksBaseline())
-                .isEqualTo(lacksBaseline);
     }
 }

@@ -199,20 +199,17 @@ final class OneAtATimePgTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"message = 'reworded'", "observations = observations - 'stayedOffline'"})
-    void aRepeatedRollbackDropsTheOfflineMessageByItsMarkOrTheTextOfAnEarlierRelease(String edit) {
+    @ValueSource(ints = {1, 2})
+    void aRepeatedRollbackDropsTheOfflineMessage(int failedRollbacks) {
         connect(3);
         RolloutId id = commit("r2");
         runUntil(() -> restarts.size() == 3);
         offline.addAll(restarts.subList(0, 2));
         offline.forEach(fleet::disconnect);
-        rollBack(id);
-        runUntil(() -> status(id) == RolloutStatus.FAILED);
-        fleet.database()
-                .update(
-                        "UPDATE rollout_targets SET " + edit + " WHERE status = 'failed'",
-                        Jdbc.Binder.NONE);
+        for (int count = 0; count < failedRollbacks; count++) {
+            rollBack(id);
+            runUntil(() -> status(id) == RolloutStatus.FAILED);
+        }
 
         offline.forEach(fleet::reconnect);
         offline.clear();

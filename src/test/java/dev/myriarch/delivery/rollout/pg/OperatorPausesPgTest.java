@@ -15,8 +15,7 @@ import dev.myriarch.lib.db.Jdbc;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 final class OperatorPausesPgTest {
     private final FleetInDatabase fleet = new FleetInDatabase("waves: [{name: all, percent: 100}]");
@@ -26,9 +25,8 @@ final class OperatorPausesPgTest {
         fleet.close();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"text = 'reworded'", "details = '{}'"})
-    void findsAPauseByItsDetailsOrTheTextOfAnEarlierRelease(String edit) {
+    @Test
+    void findsAPauseByItsDetailsWhateverItsText() {
         fleet.activate("r1", "");
         fleet.connect(0, Map.of());
         fleet.applied(0);
@@ -44,7 +42,7 @@ final class OperatorPausesPgTest {
 
         fleet.database()
                 .update(
-                        "UPDATE rollout_events SET " + edit + " WHERE type = 'paused'",
+                        "UPDATE rollout_events SET text = 'reworded' WHERE type = 'paused'",
                         Jdbc.Binder.NONE);
 
         assertThat(OperatorPausesPg.open(fleet.database(), "f", RolloutKind.CONFIG))

@@ -92,6 +92,21 @@ class AgentStandingsPgTest {
     }
 
     @Test
+    void troubleOfAnAmbiguousCollectorHasTheTiedFleets() {
+        AgentId agent = add(1, AgentKind.COLLECTOR, "a");
+        set(agent, "assignment_error = 'fleets a and b both match, with the same priority 0'");
+        assertThat(tiedFleets()).containsExactly("a", "b");
+        set(agent, "assignment_error = 'fleets a, and and c all match, with the same priority -1'");
+        assertThat(tiedFleets()).containsExactly("a", "and", "c");
+        set(agent, "fleet_name = 'edge'");
+        assertThat(tiedFleets()).as("a template's error with that text").isEmpty();
+    }
+
+    private static List<String> tiedFleets() {
+        return STORE.troubles(20, FleetScope.EVERYTHING).getFirst().tiedFleets();
+    }
+
+    @Test
     void healthAndSyncAreIndependent() {
         AgentId agent = healthy(1);
         set(agent, "assigned_config_hash = 'other', desired_config_hash = '%1$s'");

@@ -9,17 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StoredMarkTest {
     @ParameterizedTest
-    @CsvSource({
-        "reworded, true, true",
-        "the collector on a to run for longer than the fault took to show, false, true",
-        "a to be online again, false, false"
-    })
-    void readsAWaitForUptimeFromItsFlagOrTheTextOfAnEarlierRelease(
-            String text, boolean hasFlag, boolean isOnlyUptime) {
+    @ValueSource(booleans = {true, false})
+    void keepsAWaitForUptimeWhateverItsText(boolean isOnlyUptime) {
         var mark =
                 new Mark(
                         "0000abcd",
@@ -37,12 +32,12 @@ class StoredMarkTest {
                                 List.of(),
                                 Instant.EPOCH,
                                 ""),
-                        new Mark.Missing(text, hasFlag),
+                        new Mark.Missing("reworded", isOnlyUptime),
                         Optional.empty());
 
         assertThat(
                         FleetMarksPg.mark(mark.rollout(), Json.write(FleetMarksPg.value(mark)))
                                 .missing())
-                .isEqualTo(new Mark.Missing(text, isOnlyUptime));
+                .isEqualTo(new Mark.Missing("reworded", isOnlyUptime));
     }
 }

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.fleet.gitops.model.Issue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class IssueJsonTest {
     private static Issue issue(String text, Issue.Context context, boolean isAcceptedValue) {
@@ -38,26 +36,7 @@ class IssueJsonTest {
         assertThat(stored(issue)).isEqualTo(issue);
         assertThat(stored(issue).withoutSample().message()).isEqualTo("reworded");
         assertThat(IssueJson.write(List.of(issue)))
-                .as("for earlier releases")
+                .as("the whole message")
                 .contains("reworded, in fleet b");
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    it is odd (sample agent s in fleet b) | it is odd | false | false
-                    it is odd (rendered for the target version 1 of fleet b, sample agent s) | it is odd | true | false
-                    timeout: takes a number as nanoseconds | timeout: takes a number as nanoseconds | false | true
-                    """)
-    void readsTheMessageOfAnEarlierRelease(
-            String message, String withoutSample, boolean isDerived, boolean isAcceptedValue) {
-        Issue read = stored(issue(message, Issue.Context.NONE, false));
-
-        assertThat(read.message()).isEqualTo(message);
-        assertThat(read.withoutSample().message()).isEqualTo(withoutSample);
-        assertThat(read.isDerived()).isEqualTo(isDerived);
-        assertThat(read.isAcceptedValue()).isEqualTo(isAcceptedValue);
     }
 }
