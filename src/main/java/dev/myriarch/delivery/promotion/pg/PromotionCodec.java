@@ -28,11 +28,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The column {@code fleet_promotions.state}. A write compares the stored text with that of what it
- * has read, also in the previous release. So it gets no further field; see {@link
- * PromotionDetailsCodec}. For the same reason, keys keep their released names: {@code passage} is
- * {@link PromotionStep.Status}, {@code trials} is {@link PromotionStep#soaks}, and {@code cutShort}
- * is {@link Soak#replacedEarly}.
+ * The column {@code fleet_promotions.state}. A write of release 0.7.0 compares the stored text with
+ * that of what it has read. So it gets no further field; see {@link PromotionDetailsCodec}. For the
+ * same reason, keys keep their released names: {@code passage} is {@link PromotionStep.Status},
+ * {@code trials} is {@link PromotionStep#soaks}, and {@code cutShort} is {@link
+ * Soak#replacedEarly}.
  */
 final class PromotionCodec {
     /** The stored names of {@link PromotionStep.Status}, in its order. */

@@ -10,6 +10,7 @@ import dev.myriarch.fleet.agent.pg.HostPackageSql;
 import dev.myriarch.fleet.dataflow.pg.OutageStorePg;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.lib.base.names.HostPackage;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Row;
@@ -36,7 +37,7 @@ public final class PromotionStorePg implements PromotionStore {
             """;
 
     private static final String UPDATE =
-            "UPDATE fleet_promotions SET promoted = ?, kept = ?, brought = ?, state = ?, hotfixes = ?, details = ? WHERE fleet = ? AND state = ? AND hotfixes = ?";
+            "UPDATE fleet_promotions SET promoted = ?, kept = ?, brought = ?, state = ?, hotfixes = ?, details = ? WHERE fleet = ?";
 
     private static final String DELETE = "DELETE FROM fleet_promotions WHERE fleet = ?";
 
@@ -104,28 +105,43 @@ public final class PromotionStorePg implements PromotionStore {
     @Override
     public boolean write(Optional<Promotion> expected, Promotion next, List<AuditEvent> records) {
         Jdbc.Binder binder =
-                parameters -> {
-                    parameters
-                            .json(Json.write(next.promoted().toValue()))
-                            .texts(next.keptRevisions())
-                            .texts(next.brought())
-                            .json(PromotionCodec.write(next))
-                            .json(HotfixCodec.write(next.hotfixes()))
-                            .json(PromotionDetailsCodec.write(next))
-                            .text(next.fleet());
-                    expected.ifPresent(each ->
-                            parameters
-                                    .json(PromotionCodec.write(each))
-                                    .json(HotfixCodec.write(each.hotfixes())));
-                };
+                parameters ->
+                        parameters
+                                .json(Json.write(next.promoted().toValue()))
+                                .texts(next.keptRevisions())
+                                .texts(next.brought())
+                                .json(PromotionCodec.write(next))
+                                .json(HotfixCodec.write(next.hotfixes()))
+                                .json(PromotionDetailsCodec.write(next))
+                                .text(next.fleet());
         return database.inTransaction(transaction -> {
-            boolean hit = transaction.update(expected.isPresent() ? UPDATE : INSERT, binder) == 1;
+            boolean hit =
+                    expected.map(each -> lockIfUnchanged(transaction, each)).orElse(true)
+                            && transaction.update(expected.isPresent() ? UPDATE : INSERT, binder)
+                                    == 1;
             if (hit) {
                 records.forEach(audit.apply(transaction)::record);
                 PromotionEvent.of(expected, next).forEach(events.apply(transaction)::add);
             }
             return hit;
         });
+    }
+
+    /** Encodes the row again to compare it, because that of an earlier release lacks fields. */
+    private static boolean lockIfUnchanged(Jdbc transaction, Promotion expected) {
+        return transaction
+                .one(
+                        FIND + " FOR UPDATE",
+                        parameters -> parameters.text(expected.fleet()),
+                        PromotionStorePg::promotion)
+                .filter(stored -> comparedColumns(stored).equals(comparedColumns(expected)))
+                .isPresent();
+    }
+
+    private static List<Value> comparedColumns(Promotion promotion) {
+        return List.of(
+                Json.read(PromotionCodec.write(promotion)),
+                Json.read(HotfixCodec.write(promotion.hotfixes())));
     }
 
     @Override
