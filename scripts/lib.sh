@@ -163,6 +163,21 @@ myrctl_flags() {
   echo "$(jvm_flags) -Xmx1g -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Dpicocli.disable.closures=true"
 }
 
+# Prints the start of bin/myrctl in an archive. It sets "home" to the folder above bin.
+myrctl_launcher() {
+  cat <<'END'
+#!/bin/sh
+program=$0
+while [ -L "$program" ]; do
+  link=$(readlink "$program")
+  case $link in /*) program=$link ;; *) program=$(dirname "$program")/$link ;; esac
+done
+home=$(CDPATH='' cd -P "$(dirname "$program")/.." && pwd)
+# Without a UTF-8 locale, Java cannot decode arguments and paths with characters outside ASCII.
+[ "$(locale charmap 2>/dev/null)" != ANSI_X3.4-1968 ] || export LC_ALL=C.UTF-8
+END
+}
+
 # Prints what an ahead-of-time cache of the jar $1 is valid for. Any other JVM ignores the cache and starts slowly.
 aot_cache_key() {
   echo "$1 $JAVA_HOME $(<"$JAVA_HOME/release")"

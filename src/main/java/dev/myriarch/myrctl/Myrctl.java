@@ -51,7 +51,7 @@ public final class Myrctl {
         ServerProxy.allowPasswords();
         StandardOutput output = new StandardOutput();
         CliContext cli = CliContext.ofProcess(output);
-        int exitCode = decodeAndRun(cli, args);
+        int exitCode = checkAndRun(cli, args);
         if (cli.out().checkError() && exitCode == 0) {
             exitCode = CommandException.TROUBLE;
         }
@@ -62,13 +62,10 @@ public final class Myrctl {
         System.exit(exitCode);
     }
 
-    private static int decodeAndRun(CliContext cli, String[] args) {
+    private static int checkAndRun(CliContext cli, String[] args) {
         try {
-            int exitCode = run(cli, ProcessArguments.decode(args));
-            if (exitCode == CommandException.TROUBLE && ProcessArguments.lacksLocale(args)) {
-                cli.err().println("note: " + ProcessArguments.PATH_ADVICE);
-            }
-            return exitCode;
+            ProcessArguments.requireDecoded(args);
+            return run(cli, args);
         } catch (CommandException undecodable) {
             return failed(cli, undecodable);
         }

@@ -25,19 +25,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * myrctl as a process without a locale, started as the launcher of the server's package does: with
- * no script before Java.
- */
+/** myrctl as a process without a locale, started by the script that the archives have. */
 class ShellHabitsServerTest {
     private static final String PRELUDE =
             """
             unset LANG LC_ALL LC_CTYPE HTTPS_PROXY https_proxy NO_PROXY no_proxy
             export MYRCTL_TOKEN=myra_madeup MYRCTL_CA_FILE=$PWD/ca.crt
-            hosts=$PWD/hosts
-            myrctl() {
-              "$JAVA" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djdk.net.hosts.file="$hosts" dev.myriarch.myrctl.Myrctl "$@"
-            }
+            mkdir -p bin
+            (. "$SCRIPTS/lib.sh"; myrctl_launcher) >bin/myrctl
+            echo 'exec "$JAVA" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djdk.net.hosts.file="$home/hosts" dev.myriarch.myrctl.Myrctl "$@"' >>bin/myrctl
+            chmod +x bin/myrctl
+            PATH=$PWD/bin:$PATH
             """;
     private static final String MASK = "myrctl add step mask --blueprint linux-host --param ";
 
@@ -87,6 +85,7 @@ class ShellHabitsServerTest {
                 Map.of(
                         "JAVA", System.getProperty("java.home") + "/bin/java",
                         "CLASSPATH", System.getProperty("java.class.path"),
+                        "SCRIPTS", Path.of("scripts").toAbsolutePath().toString(),
                         "PORT", Integer.toString(server.getAddress().getPort()),
                         "PROXY", proxy.uri().getAuthority());
         try (ProcessUnderTest process =
@@ -176,15 +175,24 @@ class ShellHabitsServerTest {
     }
 
     @Test
-    void workingDirectoryOutsideAsciiIsFoundAndOtherSuchPathsNameTheLocale() throws IOException {
+    void pathsOutsideAsciiAreFound() throws IOException {
         createRepository();
 
         CommandRun run =
                 shell(
-                        "mkdir josé; mv gitops josé; cd josé; myrctl validate || exit 9; myrctl fmt año.yaml; cd ..; rm -r josé");
+                        "mkdir josé; mv gitops josé/año; cd josé; myrctl validate año; code=$?; cd ..; rm -r josé; exit $code");
 
         assertThat(run.exitCode()).as(run.transcript()).isZero();
-        assertThat(run.err()).contains("set LC_ALL=C.UTF-8").doesNotContain("internal error");
+    }
+
+    @Test
+    void workingDirectoryThatCannotBeDecodedIsRefused() throws IOException {
+        CommandRun run =
+                shell(
+                        "mkdir $'jos\\xe9'; cd jos*; myrctl init; code=$?; cd ..; rmdir jos*; exit $code");
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).contains("working directory is not valid", "UTF-8");
     }
 
     @Test

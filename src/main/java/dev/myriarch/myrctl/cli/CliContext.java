@@ -46,7 +46,7 @@ public record CliContext(
                 writer(new FileOutputStream(FileDescriptor.err)),
                 System.in,
                 Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent(),
-                ProcessArguments.workingDirectory(),
+                Path.of("").toAbsolutePath(),
                 System.getenv());
     }
 
