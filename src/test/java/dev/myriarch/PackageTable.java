@@ -38,7 +38,7 @@ final class PackageTable {
 
     static List<Rule> rules() {
         return List.of(
-                rule("base"),
+                rule("base").with("org.snakeyaml.engine.v2.api"),
                 rule("json", "base: values").with("com.google.gson"),
                 rule("yaml", "base: values and grammars").with("org.snakeyaml"),
                 rule("diff").with("org.eclipse.jgit.diff", "org.eclipse.jgit.errors"),

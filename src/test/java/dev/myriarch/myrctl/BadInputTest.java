@@ -102,7 +102,9 @@ final class BadInputTest {
     void bytesThatAreNoUtf8AreRefused() throws IOException {
         Files.write(folder.resolve("a.yaml"), new byte[] {'a', ':', ' ', (byte) 0xE9, '\n'});
 
-        assertThat(refused()).contains("a.yaml:1:4: error yaml_syntax: byte 0xE9");
+        assertThat(refused())
+                .contains(
+                        "a.yaml:1:1: error yaml_syntax: the text is not valid UTF-8; save the file as UTF-8");
     }
 
     @Test

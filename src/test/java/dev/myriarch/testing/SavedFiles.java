@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.charset.Charset;
+import java.util.List;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -24,8 +26,16 @@ public final class SavedFiles {
                 forms.put("UTF-8 with BOM" + how, ("\uFEFF" + saved).getBytes(UTF_8));
                 forms.put("UTF-16LE with BOM" + how, ("\uFEFF" + saved).getBytes(UTF_16LE));
                 forms.put("UTF-16BE with BOM" + how, ("\uFEFF" + saved).getBytes(UTF_16BE));
-                forms.put("UTF-16LE" + how, saved.getBytes(UTF_16LE));
             }
+        }
+        return forms;
+    }
+
+    /** Encodings without a byte order mark, by name. The text needs a letter such as ö. */
+    public static Map<String, byte[]> refused(String text) {
+        Map<String, byte[]> forms = new LinkedHashMap<>();
+        for (String name : List.of("windows-1252", "UTF-16LE", "UTF-16BE")) {
+            forms.put(name, text.getBytes(Charset.forName(name)));
         }
         return forms;
     }

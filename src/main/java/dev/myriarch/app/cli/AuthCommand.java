@@ -1,5 +1,6 @@
 package dev.myriarch.app.cli;
 
+import dev.myriarch.lib.base.TextException;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.TextDecoder;
@@ -79,6 +80,8 @@ public final class AuthCommand {
             try {
                 String line = TextDecoder.reader(System.in).readLine();
                 return line == null ? "" : line;
+            } catch (TextException e) {
+                throw new StartupException("standard input: " + e.located());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -1,27 +1,28 @@
 package dev.myriarch.app.restore;
 
+import dev.myriarch.lib.base.TextException;
+import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.app.settings.StartupException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
-/**
- * Reads the lines of an exported log: plain or gzip, in UTF-8 or, as PowerShell saves it, UTF-16.
- */
+/** Reads the lines of an exported log: plain or gzip, in an encoding of {@link TextDecoder}. */
 final class LogFile {
     /** The parts of a long line overlap by this length, so each message is whole in one part. */
     static final int MAX_MESSAGE_LENGTH = 1 << 13;
 
     private static final int MAX_LINE_LENGTH = 1 << 20;
+
+    /** Joining files leaves it at the start of a line. */
     private static final char BYTE_ORDER_MARK = 0xFEFF;
+
     private static final char NO_BREAK_SPACE = 0xA0;
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;]*+m");
 
@@ -34,32 +35,22 @@ final class LogFile {
      */
     static void read(Path file, Consumer<String> lines) {
         try (InputStream in = file.toString().equals("-") ? System.in : Files.newInputStream(file);
-                Reader reader = decode(new BufferedInputStream(in))) {
+                Reader reader = TextDecoder.reader(decompressed(new BufferedInputStream(in)))) {
             split(reader, lines);
+        } catch (TextException e) {
+            throw new StartupException(
+                    "cannot read the log %s: %s; nothing was changed".formatted(file, e.located()));
         } catch (IOException e) {
             throw new StartupException(
                     "cannot read the log %s; nothing was changed".formatted(file), e);
         }
     }
 
-    private static Reader decode(InputStream raw) throws IOException {
-        InputStream in =
-                firstTwoBytes(raw) == 0x1F8B
-                        ? new BufferedInputStream(new GZIPInputStream(raw))
-                        : raw;
-        int start = firstTwoBytes(in);
-        return new InputStreamReader(
-                in,
-                start == 0xFFFE || start == 0xFEFF
-                        ? StandardCharsets.UTF_16
-                        : StandardCharsets.UTF_8);
-    }
-
-    private static int firstTwoBytes(InputStream in) throws IOException {
+    private static InputStream decompressed(InputStream in) throws IOException {
         in.mark(2);
-        int bytes = (in.read() << 8) | in.read();
+        boolean gzip = in.read() == 0x1F && in.read() == 0x8B;
         in.reset();
-        return bytes;
+        return gzip ? new GZIPInputStream(in) : in;
     }
 
     private static void split(Reader reader, Consumer<String> lines) throws IOException {

@@ -1,5 +1,6 @@
 package dev.myriarch.app.setup;
 
+import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.http.tls.CaBundle;
@@ -146,7 +147,9 @@ final class ReleaseSetup {
         if (root.isPresent()) {
             try {
                 BundleVerifier.trusting(root.get());
-                files.put(SetupFile.SIGSTORE_ROOT, new Secret(Files.readString(root.get())));
+                files.put(
+                        SetupFile.SIGSTORE_ROOT,
+                        new Secret(TextDecoder.decode(Files.readAllBytes(root.get()))));
             } catch (IOException e) {
                 throw new StartupException("--trusted-root: " + e.getMessage(), e);
             }

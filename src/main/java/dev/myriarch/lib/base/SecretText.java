@@ -1,5 +1,6 @@
 package dev.myriarch.lib.base;
 
+import java.util.Arrays;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -17,28 +18,36 @@ public final class SecretText {
     /**
      * Reads a file or standard input, which the caller closes.
      *
-     * @throws TextException when it exceeds 64 KiB, or has an invisible character or a merge
-     *     conflict
+     * @throws TextException when it exceeds 64 KiB, is UTF-16 without a byte order mark, or has an
+     *     invisible character or a merge conflict
      */
     public static Secret read(InputStream in) throws IOException {
         byte[] content = in.readNBytes(MAX_BYTES + 1);
         if (content.length > MAX_BYTES) {
             throw new TextException(
-                    "it is larger than %d bytes; keep only the secret".formatted(MAX_BYTES), "", 0);
+                    "it is larger than %d bytes; keep only the secret".formatted(MAX_BYTES));
         }
         return read(content);
     }
 
+    /**
+     * A key may be random bytes. Those are not UTF-8, and lack the zero bytes that make up a
+     * quarter of UTF-16 that is half ASCII. Stored data is encrypted with the result, so a file
+     * must never give another one.
+     */
     static Secret read(byte[] content) {
-        String text;
-        try {
-            text = TextDecoder.decode(content);
-        } catch (TextException notText) {
-            return randomBytes(content);
+        String asUtf8 = new String(content, StandardCharsets.UTF_8);
+        if (Arrays.equals(asUtf8.getBytes(StandardCharsets.UTF_8), content)) {
+            return read(TextDecoder.decode(content));
         }
-        boolean utf16 = !TextDecoder.charset(content).equals(StandardCharsets.UTF_8);
-        if (utf16 && text.chars().filter(c -> c > 0x7F).count() * 2 > text.length()) {
-            return randomBytes(content);
+        int withoutMark = content.length - 2;
+        if (asUtf8.chars().filter(c -> c == 0).count() * 4 < withoutMark) {
+            return new Secret(asUtf8.strip());
+        }
+        String text = TextDecoder.decode(content);
+        if (text.chars().filter(c -> c < 0x80).count() * 4 < withoutMark) {
+            throw new TextException(
+                    "the secret could be text or random bytes; save the file as UTF-8");
         }
         return read(text);
     }
@@ -64,11 +73,6 @@ public final class SecretText {
     public static Secret requireToken(Secret secret) {
         reject(secret.reveal(), c -> c <= ' ' || c >= 0x7F);
         return secret;
-    }
-
-    /** A key may be random bytes, which are no text in any encoding. */
-    private static Secret randomBytes(byte[] content) {
-        return new Secret(new String(content, StandardCharsets.UTF_8).strip());
     }
 
     private static void reject(String text, IntPredicate forbidden) {

@@ -2,44 +2,32 @@ package dev.myriarch.lib.base;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
+import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.CoderResult;
-import java.nio.charset.StandardCharsets;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
 /**
- * Decodes a text file as editors and shells save it: UTF-8 with or without a byte order mark (BOM),
- * or UTF-16, which {@code >} writes in Windows PowerShell.
+ * Decodes users' text: UTF-8, or what a byte order mark says. Malformed bytes are an error. So is
+ * NUL, because UTF-16 without a mark can be valid UTF-8.
  */
 public final class TextDecoder {
     private TextDecoder() {}
 
     /**
-     * The text without its BOM. Line ends stay as they are.
+     * The text without its mark. Line ends stay as they are.
      *
-     * @throws TextException when the content is neither UTF-8 nor UTF-16
+     * @throws TextException when the content is not text
      */
     public static String decode(byte[] content) {
-        Charset charset = charset(content);
-        ByteBuffer bytes = ByteBuffer.wrap(content);
-        CharBuffer chars = CharBuffer.allocate(content.length);
-        CoderResult result = charset.newDecoder().decode(bytes, chars, true);
-        String decoded = chars.flip().toString();
-        String text = decoded.startsWith("\uFEFF") ? decoded.substring(1) : decoded;
-        if (result.isError()) {
-            throw new TextException(
-                    charset.equals(StandardCharsets.UTF_8)
-                            ? "byte 0x%02X is not UTF-8; save the file as UTF-8"
-                                    .formatted(content[bytes.position()] & 0xFF)
-                            : "the file starts as UTF-16 and continues in another encoding; save it as UTF-8",
-                    text,
-                    text.length());
+        try (var reader = new CheckingReader(new ByteArrayInputStream(content))) {
+            return reader.readAllAsString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return text;
     }
 
     /** As {@link #decode}, with CRLF replaced by LF. */
@@ -47,38 +35,50 @@ public final class TextDecoder {
         return decode(content).replace("\r\n", "\n");
     }
 
-    /** For a stream of any length. Bytes that cannot be decoded become U+FFFD. */
+    /** As {@link #decode}, for a stream of any length. Each read can throw the exception. */
     public static BufferedReader reader(InputStream in) throws IOException {
-        BufferedInputStream bytes = new BufferedInputStream(in);
+        // The library looks for the mark in its first read, and a pipe can deliver less.
+        var bytes = new BufferedInputStream(in);
         bytes.mark(4);
-        Charset charset = charset(bytes.readNBytes(4));
+        bytes.readNBytes(4);
         bytes.reset();
-        BufferedReader reader = new BufferedReader(new InputStreamReader(bytes, charset));
-        reader.mark(1);
-        if (reader.read() != 0xFEFF) {
-            reader.reset();
-        }
-        return reader;
+        return new BufferedReader(new CheckingReader(bytes));
     }
 
-    /** UTF-16 is recognized by its BOM, or by two leading ASCII characters; all else is UTF-8. */
+    /** What the mark says, and UTF-8 without one. The rest of the content is not checked. */
     public static Charset charset(byte[] content) {
-        if (isUtf16(content, 0, 1)) {
-            return StandardCharsets.UTF_16LE;
+        try (var reader = new CheckingReader(new ByteArrayInputStream(content))) {
+            return reader.charset();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return isUtf16(content, 1, 0) ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
     }
 
-    /** {@code low} and {@code high} are the offsets of the two bytes of a character. */
-    private static boolean isUtf16(byte[] content, int low, int high) {
-        if (content.length >= 2 && content[low] == (byte) 0xFF && content[high] == (byte) 0xFE) {
-            return true;
+    private static final class CheckingReader extends YamlUnicodeReader {
+        CheckingReader(InputStream in) {
+            super(in);
         }
-        return content.length >= 4
-                && content.length % 2 == 0
-                && content[low] > 0
-                && content[high] == 0
-                && content[low + 2] > 0
-                && content[high + 2] == 0;
+
+        Charset charset() throws IOException {
+            init();
+            return getEncoding();
+        }
+
+        @Override
+        public int read(char[] buffer, int offset, int length) throws IOException {
+            try {
+                int count = super.read(buffer, offset, length);
+                for (int i = 0; i < count; i++) {
+                    if (buffer[offset + i] == 0) {
+                        throw new TextException(
+                                "the text has NUL characters, like UTF-16 without a byte order mark; save the file as UTF-8");
+                    }
+                }
+                return count;
+            } catch (CharacterCodingException _) {
+                throw new TextException(
+                        "the text is not valid %s; save the file as UTF-8".formatted(charset()));
+            }
+        }
     }
 }

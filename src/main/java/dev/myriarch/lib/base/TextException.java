@@ -4,6 +4,15 @@ package dev.myriarch.lib.base;
 public final class TextException extends RuntimeException {
     private final int line;
     private final int column;
+    private final boolean hasPosition;
+
+    /** The fault concerns the whole text. Line and column are 1. */
+    TextException(String reason) {
+        super(reason);
+        line = 1;
+        column = 1;
+        hasPosition = false;
+    }
 
     /** The fault is at {@code index} of {@code text}. */
     TextException(String reason, String text, int index) {
@@ -11,6 +20,7 @@ public final class TextException extends RuntimeException {
         String before = text.substring(0, index);
         line = (int) before.chars().filter(c -> c == '\n').count() + 1;
         column = before.codePointCount(before.lastIndexOf('\n') + 1, index) + 1;
+        hasPosition = true;
     }
 
     public int line() {
@@ -21,8 +31,8 @@ public final class TextException extends RuntimeException {
         return column;
     }
 
-    /** Position and reason: {@code line 3, column 5: ...}. */
+    /** The reason, after its position if it has one: {@code line 3, column 5: ...}. */
     public String located() {
-        return "line %d, column %d: %s".formatted(line, column, getMessage());
+        return (hasPosition ? "line %d, column %d: ".formatted(line, column) : "") + getMessage();
     }
 }

@@ -1,6 +1,5 @@
 package dev.myriarch.lib.db;
 
-import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.lib.http.tls.CertifiedKey;
 import dev.myriarch.lib.http.tls.DefaultCas;
 import dev.myriarch.lib.http.tls.PemFile;
@@ -25,8 +24,8 @@ import org.postgresql.util.PSQLState;
 
 /**
  * TLS to PostgreSQL where the driver does less than libpq: a client certificate together with the
- * system's CAs, and keys in PKCS#1 or SEC1. The driver creates one for each connection, so the
- * files are read each time, and checks the host name itself.
+ * system's CAs, keys in PKCS#1 or SEC1, and byte order marks. The driver creates one for each
+ * connection, so the files are read each time, and checks the host name itself.
  */
 public final class DatabaseSocketFactory extends WrappedFactory {
     private static final String MODE = "sslmode";
@@ -57,9 +56,8 @@ public final class DatabaseSocketFactory extends WrappedFactory {
         String key = properties.getProperty("sslkey", "");
         // The driver reads the binary formats.
         boolean pemKey = !key.isEmpty() && isPem(Path.of(key));
-        if (pemKey
-                || (key.isEmpty() && verifies(properties) && hasByteOrderMark(Path.of(roots)))
-                || (verifies(properties) && properties.getProperty(ROOTS, SYSTEM).equals(SYSTEM))) {
+        boolean systemRoots = properties.getProperty(ROOTS, SYSTEM).equals(SYSTEM);
+        if (pemKey || (verifies(properties) && (key.isEmpty() || systemRoots))) {
             properties.setProperty("sslfactory", DatabaseSocketFactory.class.getName());
         }
     }
@@ -86,22 +84,13 @@ public final class DatabaseSocketFactory extends WrappedFactory {
         }
     }
 
+    /** DER and PKCS#12 start with the tag of an ASN.1 sequence. */
     private static boolean isPem(Path file) {
-        byte[] content = content(file);
-        return new String(content, TextDecoder.charset(content)).contains("-----BEGIN");
-    }
-
-    /** The driver cannot read PEM behind a byte order mark, whose first byte is not ASCII. */
-    private static boolean hasByteOrderMark(Path file) {
-        byte[] content = content(file);
-        return content.length > 0 && content[0] < 0;
-    }
-
-    private static byte[] content(Path file) {
         try {
-            return PemFile.read(file).bytes();
-        } catch (TlsFileException reportedWhenConnecting) {
-            return new byte[0];
+            byte[] content = PemFile.read(file).bytes();
+            return content.length > 0 && content[0] != 0x30;
+        } catch (TlsFileException reportedByThisFactory) {
+            return true;
         }
     }
 

@@ -59,7 +59,7 @@ public final class Pem {
                                                     .formatted(all.size() + 1))));
         }
         if (all.isEmpty()) {
-            throw new PemException("has no -----BEGIN CERTIFICATE----- block; " + CONVERT_PKCS12);
+            throw new PemException("has no -----BEGIN CERTIFICATE----- block; save the file as UTF-8, or " + CONVERT_PKCS12);
         }
         return all;
     }
@@ -92,7 +92,7 @@ public final class Pem {
         List<Block> keys = blocks(text, ".*PRIVATE KEY");
         if (keys.isEmpty()) {
             throw new PemException(
-                    "has no -----BEGIN PRIVATE KEY----- block; convert DER with: openssl pkey -in OLD -out NEW; "
+                    "has no -----BEGIN PRIVATE KEY----- block; save the file as UTF-8, or convert DER with: openssl pkey -in OLD -out NEW; "
                             + CONVERT_PKCS12);
         }
         if (keys.size() > 1) {

@@ -46,7 +46,7 @@ public final class WrittenScalar {
      */
     public static WrittenScalar find(byte[] file, String path) {
         if (!TextDecoder.charset(file).equals(StandardCharsets.UTF_8)) {
-            throw Search.failure("the file is in UTF-16; save it as UTF-8");
+            throw Search.failure("the file is not in UTF-8; save it as UTF-8");
         }
         YamlReader.read(file, YamlLimits.defaults());
         return new Search(new String(file, StandardCharsets.UTF_8), path).result();

@@ -46,7 +46,7 @@ public final class YamlReader {
     /**
      * The text that {@link #read} parses, without byte order marks.
      *
-     * @throws YamlException when the content is neither UTF-8 nor UTF-16
+     * @throws YamlException when the content is not text
      */
     public static String text(byte[] content) {
         try {

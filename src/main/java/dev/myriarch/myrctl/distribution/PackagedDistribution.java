@@ -72,7 +72,9 @@ public record PackagedDistribution(Path directory, VersionIndex index) {
         } catch (IOException e) {
             throw CommandException.trouble(
                     "%s cannot be read: %s".formatted(file, FileErrors.of(e)));
-        } catch (TextException | IllegalArgumentException e) {
+        } catch (TextException e) {
+            throw CommandException.trouble("%s, %s".formatted(file, e.located()));
+        } catch (IllegalArgumentException e) {
             throw CommandException.trouble(
                     "%s is not the output of the components command: %s"
                             .formatted(file, e.getMessage()));

@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.fix;
 
+import java.nio.charset.StandardCharsets;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.lib.yaml.LineEnds;
@@ -7,7 +8,6 @@ import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
 import dev.myriarch.lib.yaml.YamlNode.ScalarNode;
 import dev.myriarch.lib.yaml.YamlReader;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,10 +16,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A YAML file that is edited in place: its encoding and byte order mark stay. Immutable. */
+/** A YAML file that is edited in place. Immutable. */
 public final class SourceFile {
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
-
     /** What can stand between the position of a scalar and its text. */
     private static final Pattern BEFORE_TEXT = Pattern.compile("([&!]\\S*+\\s++){0,2}[\"']?");
 
@@ -28,7 +26,7 @@ public final class SourceFile {
     private final List<Integer> lineStarts = new ArrayList<>(List.of(0));
 
     /**
-     * @throws dev.myriarch.lib.base.TextException when the content is neither UTF-8 nor UTF-16
+     * @throws dev.myriarch.lib.base.TextException when the content is not text
      */
     public SourceFile(RepositoryFile file) {
         this.file = file;
@@ -99,11 +97,8 @@ public final class SourceFile {
                 : Math.abs(Collections.binarySearch(lineStarts, inFile) + 1);
     }
 
-    /** The same file with another text. */
+    /** The same file with another text, in UTF-8 without a byte order mark. */
     public RepositoryFile with(String changed) {
-        Charset charset = TextDecoder.charset(file.content());
-        boolean marked = new String(file.content(), charset).startsWith(BYTE_ORDER_MARK);
-        return new RepositoryFile(
-                file.path(), ((marked ? BYTE_ORDER_MARK : "") + changed).getBytes(charset));
+        return new RepositoryFile(file.path(), changed.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -3,7 +3,6 @@ package dev.myriarch.myrctl.inventory;
 import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.lib.base.TextException;
 import dev.myriarch.lib.base.Value;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -58,7 +57,7 @@ public record HostFile(List<Host> hosts, List<String> notes) {
         List<String> notes = new ArrayList<>();
         // macOS can save an accent apart from its letter, and pasted text has no-break spaces.
         String text =
-                Normalizer.normalize(decode(content, notes), Normalizer.Form.NFC)
+                Normalizer.normalize(decode(content), Normalizer.Form.NFC)
                         .replace('\u00a0', ' ')
                         .replace("\r\n", "\n")
                         .replace('\r', '\n');
@@ -85,7 +84,7 @@ public record HostFile(List<Host> hosts, List<String> notes) {
                         .formatted(MAX_HOSTS));
     }
 
-    private static String decode(byte[] content, List<String> notes) {
+    private static String decode(byte[] content) {
         if (content.length > MAX_BYTES) {
             throw new HostFileException(
                     0,
@@ -102,17 +101,7 @@ public record HostFile(List<Host> hosts, List<String> notes) {
         try {
             return TextDecoder.decode(content);
         } catch (TextException e) {
-            // What Excel calls "CSV" in western Europe and the Americas.
-            String text = new String(content, Charset.forName("windows-1252"));
-            if (text.indexOf('\ufffd') >= 0
-                    || text.indexOf('\0') >= 0
-                    || text.startsWith("\u00ef\u00bb\u00bf")) {
-                throw new HostFileException(e.line(), String.valueOf(e.getMessage()));
-            }
-            notes.add(
-                    "line %d is not UTF-8, so the file was read as Windows-1252; if letters are wrong, save it as \"CSV UTF-8\""
-                            .formatted(e.line()));
-            return text;
+            throw new HostFileException(0, e.located() + " (\"CSV UTF-8\" in Excel)");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.myriarch.myrctl.repo;
 
 import static dev.myriarch.myrctl.cli.OutputText.plain;
 
+import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.delivery.rollout.expectation.ChangeDraft;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
 import dev.myriarch.delivery.rollout.expectation.RenderedRevision;
@@ -19,7 +20,6 @@ import dev.myriarch.myrctl.declare.PlanDeclarations;
 import dev.myriarch.myrctl.declare.SampleEvidence;
 import dev.myriarch.myrctl.pipeline.SampleDirectories;
 import dev.myriarch.platform.gen.view.GitOpsPlanView;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,8 +152,7 @@ public final class DeclarationOptions {
                         path ->
                                 files.stream()
                                         .filter(each -> each.path().equals(path))
-                                        .map(each ->
-                                                new String(each.content(), StandardCharsets.UTF_8))
+                                        .map(each -> TextDecoder.decode(each.content()))
                                         .findFirst()
                                         .orElse(""));
         List<String> notes = new ArrayList<>(EffectNotes.of(proposal.planner, proposal.evidence));

@@ -211,7 +211,8 @@ public final class ImportInventoryCommand implements Callable<Integer> {
 
     private static boolean isEarlierImport(RepositoryFile file, String objectName) {
         return file.path().matches(DIRECTORY + "/" + objectName + "(-\\d{3})?\\.yaml")
-                && new String(file.content(), StandardCharsets.UTF_8)
+                && RepositoryFiles.text(file)
+                        .orElse("")
                         .contains(InventoryFiles.marker(objectName));
     }
 

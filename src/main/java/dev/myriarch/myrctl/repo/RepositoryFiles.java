@@ -90,7 +90,7 @@ public final class RepositoryFiles {
         }
     }
 
-    /** The text of a file; empty when it is neither UTF-8 nor UTF-16. */
+    /** The text of a file; empty when {@link TextDecoder} refuses it. */
     public static Optional<String> text(RepositoryFile file) {
         try {
             return Optional.of(TextDecoder.decode(file.content()));

@@ -193,7 +193,8 @@ public final class PlanCommand implements Callable<Integer> {
                     RepositoryFiles.text(file)
                             .orElseThrow(() ->
                                     CommandException.trouble(
-                                            OutputText.plain(file.path()) + " is not in UTF-8"));
+                                            OutputText.plain(file.path())
+                                                    + " is not valid text; save the file as UTF-8"));
             files.add(new GitOpsPlanFileDto(file.path(), text));
         }
         // The server warns about these by their names alone.

@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.verify;
 
+import dev.myriarch.lib.base.TextException;
 import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
@@ -179,6 +180,8 @@ public final class AuditVerifyCommand implements Callable<Integer> {
                 chain.add(signature.add(line) ? "" : line);
                 line = lines.readLine();
             }
+        } catch (TextException e) {
+            throw CommandException.negative("%s, %s".formatted(file, e.located()));
         } catch (IOException e) {
             throw CommandException.trouble("cannot read %s: %s".formatted(file, e));
         } catch (IllegalArgumentException notWhole) {

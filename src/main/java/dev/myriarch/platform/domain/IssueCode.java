@@ -13,7 +13,7 @@ import java.util.Optional;
 public enum IssueCode implements LowerCaseEnum {
     YAML_SYNTAX(
             Weight.ERROR,
-            "The file is not valid YAML in UTF-8 or UTF-16, has a duplicate key, or is nested too deeply.",
+            "The file is not valid YAML, is neither UTF-8 nor marked as UTF-16, has a duplicate key, or is nested too deeply.",
             """
             spec:
             \tconfig: {}        # a tab as indentation

@@ -3,6 +3,7 @@ package dev.myriarch.app.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.myriarch.testing.SavedFiles;
 import dev.myriarch.app.observe.JsonLogFormatter;
 import dev.myriarch.app.observe.TextLogFormatter;
 import dev.myriarch.fleet.refusal.LoggedRevocation;
@@ -213,6 +214,16 @@ final class RevocationLogReaderTest {
         assertThatThrownBy(() ->
                         read(JSON.format(entry(sign("access change: kind=new at=" + START, 1)))))
                 .hasMessageContaining("newer release");
+    }
+
+    @Test
+    void logInAnEncodingWithoutAByteOrderMarkIsRefused() throws IOException {
+        for (byte[] content : SavedFiles.refused("started in Köln\n").values()) {
+            Path file = Files.write(directory.resolve("log"), content);
+
+            assertThatThrownBy(() -> new RevocationLogReader(SIGNER).read(file))
+                    .hasMessageContainingAll(file.toString(), "save the file as UTF-8");
+        }
     }
 
     private RevocationLog read(String log) throws IOException {

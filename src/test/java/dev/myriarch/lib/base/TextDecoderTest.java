@@ -1,10 +1,22 @@
 package dev.myriarch.lib.base;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
+import java.util.HexFormat;
+import java.util.Collections;
+import java.util.Arrays;
+import java.util.ArrayList;
+import java.nio.charset.Charset;
+import java.io.SequenceInputStream;
+import java.io.InputStream;
+import java.io.IOException;
+import java.io.ByteArrayInputStream;
 import dev.myriarch.testing.SavedFiles;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -23,11 +35,90 @@ class TextDecoderTest {
     }
 
     @Test
-    void anotherEncodingIsReportedWithItsPosition() {
-        assertThatThrownBy(() -> TextDecoder.decode("a: b\nc: Köln".getBytes(ISO_8859_1)))
-                .isInstanceOfSatisfying(
-                        TextException.class,
-                        e -> assertThat(e.located()).startsWith("line 2, column 5: byte 0xF6"));
+    void anotherEncodingIsRefused() {
+        SavedFiles.refused("a: b\n".repeat(5000) + "c: Köln")
+                .forEach((_, content) -> assertRefused(content));
+        assertRefused("a: b".getBytes(UTF_16LE));
+        assertRefused("a: b".getBytes(UTF_16BE));
+        assertRefused(Arrays.copyOf("a: é".getBytes(UTF_8), 4));
+        assertRefused(Arrays.copyOf("a: b".getBytes(UTF_16), 7));
+    }
+
+    private static void assertRefused(byte[] content) {
+        assertThatThrownBy(() -> TextDecoder.decode(content))
+                .isInstanceOf(TextException.class)
+                .hasMessageEndingWith("save the file as UTF-8");
+        assertThatThrownBy(() -> readByteByByte(content)).isInstanceOf(TextException.class);
+    }
+
+    @Test
+    void markIsFoundInAStreamThatDeliversSingleBytes() throws IOException {
+        for (byte[] content : SavedFiles.all("Köln\n").values()) {
+            assertThat(readByteByByte(content).stripTrailing()).isEqualTo("Köln");
+        }
+    }
+
+    private static String readByteByByte(byte[] content) throws IOException {
+        List<InputStream> bytes = new ArrayList<>();
+        for (byte each : content) {
+            bytes.add(new ByteArrayInputStream(new byte[] {each}));
+        }
+        return TextDecoder.reader(new SequenceInputStream(Collections.enumeration(bytes)))
+                .readAllAsString();
+    }
+
+    @Test
+    void secretInUtf16WithoutAMarkIsRefused() {
+        for (String secret : List.of("hunter2", "hünter2\r\n", "äöü")) {
+            for (Charset charset : List.of(UTF_16LE, UTF_16BE)) {
+                assertThatThrownBy(() -> SecretText.read(secret.getBytes(charset)))
+                        .hasMessageEndingWith("save the file as UTF-8")
+                        .hasMessageNotContaining("nter");
+            }
+        }
+    }
+
+    /** Another key would make stored host secrets unreadable. */
+    @Test
+    void fileGivesTheKeyOfRelease070OrIsRefused() {
+        Random random = new Random(SEED);
+        List<String> charsets =
+                List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE", "ISO-8859-1");
+        int accepted = 0;
+        for (int round = 0; round < 5000; round++) {
+            StringBuilder text = new StringBuilder(random.nextBoolean() ? "\uFEFF" : "");
+            random.ints(random.nextInt(12), 0, 10)
+                    .forEach(at -> text.append("abc7 \nä\u0100東\0".charAt(at)));
+            byte[] content =
+                    text.toString().getBytes(Charset.forName(charsets.get(random.nextInt(6))));
+            String key;
+            try {
+                key = SecretText.read(content).reveal();
+            } catch (TextException _) {
+                continue;
+            }
+            accepted++;
+            assertThat(key).as(HexFormat.of().formatHex(content)).isEqualTo(releasedKey(content));
+        }
+        assertThat(accepted).isGreaterThan(1000);
+    }
+
+    private static String releasedKey(byte[] content) {
+        String start = HexFormat.of().formatHex(content, 0, Math.min(4, content.length));
+        boolean even = content.length % 2 == 0;
+        Charset charset = UTF_8;
+        if (start.startsWith("fffe") || (even && start.matches("((?!00)[0-7].00){2}"))) {
+            charset = UTF_16LE;
+        } else if (start.startsWith("feff") || (even && start.matches("(00(?!00)[0-7].){2}"))) {
+            charset = UTF_16BE;
+        }
+        String decoded = new String(content, charset);
+        String text = decoded.replaceFirst("^\uFEFF", "");
+        boolean isText =
+                Arrays.equals(decoded.getBytes(charset), content)
+                        && (charset.equals(UTF_8)
+                                || text.chars().filter(c -> c > 0x7F).count() * 2 <= text.length());
+        return isText ? SecretText.read(text).reveal() : new String(content, UTF_8).strip();
     }
 
     @Test

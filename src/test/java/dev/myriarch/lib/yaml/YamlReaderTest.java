@@ -172,13 +172,13 @@ class YamlReaderTest {
     }
 
     @Test
-    void bytesThatAreNotUtf8AreRefusedWithTheirPlace() {
+    void bytesThatAreNotUtf8AreRefused() {
         byte[] latin = "a: 1\nb: é\n".getBytes(StandardCharsets.ISO_8859_1);
         YamlException failure =
                 catchThrowableOfType(
                         YamlException.class, () -> YamlReader.read(latin, YamlLimits.defaults()));
-        assertThat(failure.located())
-                .isEqualTo("line 2, column 4: byte 0xE9 is not UTF-8; save the file as UTF-8");
+        assertThat(failure.getMessage())
+                .isEqualTo("the text is not valid UTF-8; save the file as UTF-8");
     }
 
     @Test

@@ -9,7 +9,6 @@ import dev.myriarch.lib.yaml.CanonicalYaml;
 import dev.myriarch.testing.SavedFiles;
 import dev.myriarch.testing.Seeds;
 import dev.myriarch.testing.TestRepository;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -100,7 +99,6 @@ final class HostFileTest {
                 saved.add(
                         Normalizer.normalize(form.getValue(), Normalizer.Form.NFD)
                                 .getBytes(StandardCharsets.UTF_8));
-                saved.add(form.getValue().getBytes(Charset.forName("windows-1252")));
                 saved.add(
                         form.getValue()
                                 .stripTrailing()
@@ -112,6 +110,15 @@ final class HostFileTest {
                         .isEqualTo(hosts);
             }
         }
+    }
+
+    @Test
+    void encodingWithoutAByteOrderMarkIsRefused() {
+        SavedFiles.refused("host,site\nweb-1,Köln\n")
+                .forEach((form, content) ->
+                        assertThatThrownBy(() -> labels("a.csv", content), form)
+                                .isInstanceOf(HostFileException.class)
+                                .hasMessageContaining("save the file as UTF-8"));
     }
 
     private static String csv(Random random, Map<String, Map<String, String>> hosts) {

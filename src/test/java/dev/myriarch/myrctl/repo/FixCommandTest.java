@@ -8,6 +8,7 @@ import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.Seeds;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -146,7 +147,7 @@ final class FixCommandTest {
         for (int round = 0; round < 25; round++) {
             String text = document("Blueprint", "base", BASE);
             text =
-                    Pattern.compile("(?<=[ \\[{])«[^»]*»(/\\w+)?")
+                    Pattern.compile("(?<=[ \\[{])(?<!&s )«[^»]*»(/\\w+)?")
                             .matcher(text)
                             .replaceAll(name ->
                                     pick(
@@ -157,7 +158,7 @@ final class FixCommandTest {
                                             "!!str $0",
                                             "&a" + name.start() + " $0"));
             StringBuilder styled =
-                    new StringBuilder(pick(random, "", "\uFEFF", "---\n", "# otlp\n---\n---\n"));
+                    new StringBuilder(pick(random, "", "---\n", "# otlp\n---\n---\n"));
             text.lines()
                     .forEach(line ->
                             styled.append(line)
@@ -171,13 +172,15 @@ final class FixCommandTest {
                                                     "  \n")));
             String marked = styled.toString().replace("\n", pick(random, "\n", "\r\n"));
             Charset charset = Charset.forName(pick(random, "UTF-8", "UTF-16LE", "UTF-16BE"));
-            Files.write(folder.resolve("base.yaml"), side(marked, "$1").getBytes(charset));
+            String mark = charset.name().equals("UTF-8") ? pick(random, "", "\uFEFF") : "\uFEFF";
+            Files.writeString(folder.resolve("base.yaml"), mark + side(marked, "$1"), charset);
             object("child.yaml", "Blueprint", "child", CHILD);
 
             CommandRun run = fix();
 
-            assertThat(Files.readString(folder.resolve("base.yaml"), charset))
+            assertThat(folder.resolve("base.yaml"))
                     .as(run.transcript())
+                    .content(StandardCharsets.UTF_8)
                     .isEqualTo(side(marked, "$2"));
             assertThat(fix().out()).endsWith("nothing to change\n");
         }

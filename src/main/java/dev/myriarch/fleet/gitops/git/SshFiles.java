@@ -45,6 +45,8 @@ public final class SshFiles {
     public static List<KnownHostEntry> knownHosts(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return KnownHostEntry.readKnownHostEntries(TextDecoder.reader(in), true);
+        } catch (TextException e) {
+            throw new IOException("%s, %s".formatted(file, e.located()), e);
         } catch (IOException | IllegalArgumentException _) {
             throw new IOException("%s is not a valid known_hosts file".formatted(file));
         }

@@ -2,6 +2,8 @@ package dev.myriarch.fleet.gitops.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import dev.myriarch.fleet.gitops.api.VisibleCommits;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.FleetEffects;
@@ -115,6 +117,23 @@ final class FleetCommitsServerTest {
                         scope)
                 .page(search, "", 50, 0, _ -> Map.of())
                 .items();
+    }
+
+    @Test
+    void commitInUtf16WithoutAMarkIsRejectedAndStaysInTheHistory() throws Exception {
+        Files.writeString(
+                folder.resolve("served/fleet/web/fleet.yaml"),
+                fleet("web", 1),
+                StandardCharsets.UTF_16LE);
+        String unmarked = git.commit("save as UTF-16");
+        repository.reject();
+        String repaired = set("web", 1);
+        repository.changeLeader();
+        repository.apply();
+
+        assertThat(listed(WEB, "")).extracting(CommitSummaryDto::sha).contains(repaired, unmarked);
+        assertThat(run(revert("web", first, repaired))).containsExactly("web/fleet.yaml");
+        assertThat(git.git("diff", first)).isEmpty();
     }
 
     @Test

@@ -154,6 +154,14 @@ class KeyFormatsTest {
     }
 
     @Test
+    void pemInAnEncodingWithoutAByteOrderMarkIsRefused() {
+        SavedFiles.refused("# Köln\n-----BEGIN CERTIFICATE-----\n")
+                .forEach((form, content) ->
+                        assertThatThrownBy(() -> PemFile.of(Path.of("ca.pem"), content), form)
+                                .hasMessageContainingAll("ca.pem", "save the file as UTF-8"));
+    }
+
+    @Test
     void derAndPkcs7CertificatesAreRead() throws Exception {
         List<X509Certificate> expected = file("rsa.crt").certificates();
         for (String format :
