@@ -46,7 +46,10 @@ final class ReleaseNumbersTest {
                 .allSatisfy(row -> assertThat(built).isGreaterThan(version(row.number())));
     }
 
-    /** A path of a recording, such as {@code released/03ced3f2}, or of {@code git show} may have the commit. */
+    /**
+     * A path of a recording, such as {@code released/03ced3f2}, or of {@code git show} may have the
+     * commit.
+     */
     @Test
     void onlyTheTableNamesAReleaseByItsCommit() throws IOException {
         String commits = String.join("|", rows().stream().map(Row::commit).toList());

@@ -2,10 +2,10 @@ package dev.myriarch.myrctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.lib.pem.Pem;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.pem.Pem;
 import dev.myriarch.platform.audit.ExportCheck;
 import dev.myriarch.platform.audit.ExportDigest;
 import dev.myriarch.platform.audit.ExportSignature;

@@ -14,8 +14,8 @@ import java.util.function.Function;
  *
  * <ul>
  *   <li>{@code depots} has a log file and Loki, and neither a policy nor self-telemetry.
- *   <li>The {@code checkout} fleets also have a second source and destination, and {@code mask@2}. A commit
- *       that widens the mask runs in staging, and production waits for it.
+ *   <li>The {@code checkout} fleets also have a second source and destination, and {@code mask@2}.
+ *       A commit that widens the mask runs in staging, and production waits for it.
  * </ul>
  */
 record PastedEntries(ServerProcess server, PollingHosts hosts, GitSource git) {
@@ -52,8 +52,7 @@ record PastedEntries(ServerProcess server, PollingHosts hosts, GitSource git) {
         git.replace(
                 "checkout",
                 "with: {find: [emails]}",
-                "with: {find: [secrets, emails], patterns: ['%s']}"
-                        .formatted(ADDED_PATTERN));
+                "with: {find: [secrets, emails], patterns: ['%s']}".formatted(ADDED_PATTERN));
         git.git("tag", "checkout", git.push(server, "Mask order numbers"));
         hosts.awaitConfig(ADDED_PATTERN, STAGING);
         assertState();

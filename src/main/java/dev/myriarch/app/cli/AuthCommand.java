@@ -1,9 +1,9 @@
 package dev.myriarch.app.cli;
 
-import dev.myriarch.lib.base.TextException;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.TextDecoder;
+import dev.myriarch.lib.base.TextException;
 import dev.myriarch.platform.auth.PasswordHash;
 import java.io.Console;
 import java.io.IOException;

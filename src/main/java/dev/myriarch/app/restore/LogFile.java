@@ -1,8 +1,8 @@
 package dev.myriarch.app.restore;
 
-import dev.myriarch.lib.base.TextException;
-import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.app.settings.StartupException;
+import dev.myriarch.lib.base.TextDecoder;
+import dev.myriarch.lib.base.TextException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

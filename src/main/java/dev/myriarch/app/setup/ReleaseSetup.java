@@ -1,8 +1,8 @@
 package dev.myriarch.app.setup;
 
-import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.lib.http.tls.CaBundle;
 import dev.myriarch.lib.http.tls.TlsContexts;
 import dev.myriarch.lib.sigstore.BundleVerifier;

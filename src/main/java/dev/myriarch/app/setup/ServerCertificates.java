@@ -1,13 +1,13 @@
 package dev.myriarch.app.setup;
 
 import dev.myriarch.app.settings.StartupException;
-import dev.myriarch.lib.pem.Pem;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.http.tls.CaBundle;
 import dev.myriarch.lib.http.tls.CertifiedKey;
 import dev.myriarch.lib.http.tls.DefaultCas;
 import dev.myriarch.lib.http.tls.PemFile;
+import dev.myriarch.lib.pem.Pem;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

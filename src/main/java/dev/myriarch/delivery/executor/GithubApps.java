@@ -1,11 +1,11 @@
 package dev.myriarch.delivery.executor;
 
-import dev.myriarch.lib.pem.PemException;
 import dev.myriarch.lib.base.Base64Url;
-import dev.myriarch.lib.pem.Pem;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.pem.Pem;
+import dev.myriarch.lib.pem.PemException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

@@ -1,8 +1,8 @@
 package dev.myriarch.lib.base;
 
-import java.security.NoSuchAlgorithmException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** SHA-256 digests, as bytes and as 64 lower-case hex digits. */

@@ -1,6 +1,5 @@
 package dev.myriarch.lib.diff;
 
-import org.eclipse.jgit.errors.DiffInterruptedException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,6 +13,7 @@ import org.eclipse.jgit.diff.MyersDiff;
 import org.eclipse.jgit.diff.RawText;
 import org.eclipse.jgit.diff.Sequence;
 import org.eclipse.jgit.diff.SequenceComparator;
+import org.eclipse.jgit.errors.DiffInterruptedException;
 
 /** Compares two texts line by line. Memory is linear in their size, and the time is limited. */
 public final class LineDiff {

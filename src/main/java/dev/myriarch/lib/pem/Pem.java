@@ -59,7 +59,9 @@ public final class Pem {
                                                     .formatted(all.size() + 1))));
         }
         if (all.isEmpty()) {
-            throw new PemException("has no -----BEGIN CERTIFICATE----- block; save the file as UTF-8, or " + CONVERT_PKCS12);
+            throw new PemException(
+                    "has no -----BEGIN CERTIFICATE----- block; save the file as UTF-8, or "
+                            + CONVERT_PKCS12);
         }
         return all;
     }

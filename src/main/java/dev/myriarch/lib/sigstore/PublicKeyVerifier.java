@@ -1,7 +1,5 @@
 package dev.myriarch.lib.sigstore;
 
-import dev.myriarch.lib.pem.Pem;
-import dev.myriarch.lib.pem.PemException;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.base.Value;
@@ -9,6 +7,8 @@ import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.json.JsonException;
 import dev.myriarch.lib.json.JsonLimits;
 import dev.myriarch.lib.json.JsonObject;
+import dev.myriarch.lib.pem.Pem;
+import dev.myriarch.lib.pem.PemException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

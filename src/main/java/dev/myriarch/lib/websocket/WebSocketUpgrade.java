@@ -1,7 +1,5 @@
 package dev.myriarch.lib.websocket;
 
-import java.security.NoSuchAlgorithmException;
-import java.security.MessageDigest;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import dev.myriarch.lib.http.protocol.HeaderTokens;
@@ -9,6 +7,8 @@ import dev.myriarch.lib.http.server.ExchangeMemory;
 import dev.myriarch.lib.http.server.Upgrades;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;

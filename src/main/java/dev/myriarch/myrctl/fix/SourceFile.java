@@ -1,6 +1,5 @@
 package dev.myriarch.myrctl.fix;
 
-import java.nio.charset.StandardCharsets;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.lib.yaml.LineEnds;
@@ -8,6 +7,7 @@ import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
 import dev.myriarch.lib.yaml.YamlNode.ScalarNode;
 import dev.myriarch.lib.yaml.YamlReader;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

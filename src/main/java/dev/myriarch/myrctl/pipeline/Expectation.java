@@ -1,8 +1,8 @@
 package dev.myriarch.myrctl.pipeline;
 
-import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.otlp.OtlpRecords;
 import dev.myriarch.lib.yaml.CanonicalYaml;

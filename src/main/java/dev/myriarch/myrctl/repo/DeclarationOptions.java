@@ -2,7 +2,6 @@ package dev.myriarch.myrctl.repo;
 
 import static dev.myriarch.myrctl.cli.OutputText.plain;
 
-import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.delivery.rollout.expectation.ChangeDraft;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
 import dev.myriarch.delivery.rollout.expectation.RenderedRevision;
@@ -11,6 +10,7 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.declare.ChangeFiles;

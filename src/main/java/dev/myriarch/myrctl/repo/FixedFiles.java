@@ -2,8 +2,8 @@ package dev.myriarch.myrctl.repo;
 
 import dev.myriarch.fleet.gitops.io.RepositoryLimits;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
-import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.base.TextDecoder;
+import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FileErrors;

@@ -1,13 +1,13 @@
 package dev.myriarch.myrctl.repo;
 
-import dev.myriarch.lib.http.tls.CaBundle;
-import dev.myriarch.lib.http.tls.PemFile;
-import dev.myriarch.lib.http.tls.TlsFileException;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.CountTemplate;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
+import dev.myriarch.lib.http.tls.CaBundle;
+import dev.myriarch.lib.http.tls.PemFile;
+import dev.myriarch.lib.http.tls.TlsFileException;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FileErrors;

@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.verify;
 
-import dev.myriarch.lib.base.TextException;
 import dev.myriarch.lib.base.TextDecoder;
+import dev.myriarch.lib.base.TextException;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.InputFiles;

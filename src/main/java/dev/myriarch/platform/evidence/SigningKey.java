@@ -1,8 +1,8 @@
 package dev.myriarch.platform.evidence;
 
-import dev.myriarch.lib.pem.PemException;
-import dev.myriarch.lib.pem.Pem;
 import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.pem.Pem;
+import dev.myriarch.lib.pem.PemException;
 import java.io.Serial;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;

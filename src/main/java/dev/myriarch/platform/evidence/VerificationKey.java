@@ -1,8 +1,8 @@
 package dev.myriarch.platform.evidence;
 
-import dev.myriarch.lib.pem.PemException;
-import dev.myriarch.lib.pem.Pem;
 import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.lib.pem.Pem;
+import dev.myriarch.lib.pem.PemException;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.Signature;

@@ -1,11 +1,11 @@
 package dev.myriarch.updater.relay;
 
-import dev.myriarch.lib.pem.Pem;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.files.FileTrees;
 import dev.myriarch.lib.http.server.TlsIdentity;
 import dev.myriarch.lib.http.tls.PemFile;
 import dev.myriarch.lib.http.tls.TlsSettings;
+import dev.myriarch.lib.pem.Pem;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;

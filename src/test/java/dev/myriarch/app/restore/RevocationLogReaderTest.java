@@ -3,7 +3,6 @@ package dev.myriarch.app.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.myriarch.testing.SavedFiles;
 import dev.myriarch.app.observe.JsonLogFormatter;
 import dev.myriarch.app.observe.TextLogFormatter;
 import dev.myriarch.fleet.refusal.LoggedRevocation;
@@ -14,6 +13,7 @@ import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.domain.Rights;
 import dev.myriarch.platform.domain.Role;
+import dev.myriarch.testing.SavedFiles;
 import dev.myriarch.testing.Seeds;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -7,17 +7,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.List;
-import java.util.HexFormat;
-import java.util.Collections;
-import java.util.Arrays;
-import java.util.ArrayList;
-import java.nio.charset.Charset;
-import java.io.SequenceInputStream;
-import java.io.InputStream;
-import java.io.IOException;
-import java.io.ByteArrayInputStream;
 import dev.myriarch.testing.SavedFiles;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 

@@ -3,9 +3,9 @@ package dev.myriarch.myrctl.repo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
-import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.pipelines.Pipelines;
+import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;

@@ -1,8 +1,8 @@
 package dev.myriarch.fleet.agent.drift;
 
 import dev.myriarch.fleet.agent.ConfigProof;
-import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.redaction.ConfigText;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.domain.ConfigHash;

@@ -1,7 +1,7 @@
 package dev.myriarch.lib.http.rest;
 
-import dev.myriarch.lib.base.output.Csv;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.output.Csv;
 import dev.myriarch.lib.json.Json;
 import java.io.BufferedWriter;
 import java.io.IOException;

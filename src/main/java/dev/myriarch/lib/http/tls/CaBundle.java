@@ -1,8 +1,8 @@
 package dev.myriarch.lib.http.tls;
 
+import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.pem.Pem;
 import dev.myriarch.lib.pem.PemException;
-import dev.myriarch.lib.base.Sha256;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -1,8 +1,8 @@
 package dev.myriarch.lib.http.tls;
 
+import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.lib.pem.Pem;
 import dev.myriarch.lib.pem.PemException;
-import dev.myriarch.lib.base.TextDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

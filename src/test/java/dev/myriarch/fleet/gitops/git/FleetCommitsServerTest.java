@@ -2,8 +2,6 @@ package dev.myriarch.fleet.gitops.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import dev.myriarch.fleet.gitops.api.VisibleCommits;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.FleetEffects;
@@ -19,6 +17,8 @@ import dev.myriarch.platform.gen.CommitSummaryDto;
 import dev.myriarch.platform.gen.view.CommitSummaryView;
 import dev.myriarch.testing.GitRepository;
 import dev.myriarch.testing.TestRepository;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

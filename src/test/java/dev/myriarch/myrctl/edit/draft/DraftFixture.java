@@ -3,8 +3,8 @@ package dev.myriarch.myrctl.edit.draft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
-import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.diff.LineDiff;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.CommandRun;
