@@ -107,7 +107,7 @@ class ServerConfigCommandTest {
 
         authority.issue("other").writeKey(folder, "server");
         Files.writeString(bundle, "<html>");
-        assertThat(validate().err().lines().map(line -> line.split("; convert PKCS#12")[0]))
+        assertThat(validate().err().lines().map(line -> line.split("; save the file")[0]))
                 .containsExactly(
                         "ERROR: server.tls: %s: the key does not belong to any certificate in %s"
                                 .formatted(key, folder.resolve("server.crt")),

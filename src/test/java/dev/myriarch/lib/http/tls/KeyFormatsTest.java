@@ -17,12 +17,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
 /** Keys and certificates in the formats that openssl writes. */
 class KeyFormatsTest {
@@ -139,9 +141,12 @@ class KeyFormatsTest {
 
     @Test
     void certificatesAndPkcs8KeysAreReadWithoutBouncyCastle() throws Exception {
-        URL[] ownClasses = {PemFile.class.getProtectionDomain().getCodeSource().getLocation()};
+        URL[] classPath =
+                Stream.of(PemFile.class, YamlUnicodeReader.class)
+                        .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
+                        .toArray(URL[]::new);
         try (URLClassLoader loader =
-                new URLClassLoader(ownClasses, ClassLoader.getPlatformClassLoader())) {
+                new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader())) {
             Method read = loader.loadClass(PemFile.class.getName()).getMethod("read", Path.class);
             Object certificate = read.invoke(null, folder.resolve("p256.crt"));
             Object key = read.invoke(null, folder.resolve("p256.key"));
@@ -154,11 +159,14 @@ class KeyFormatsTest {
     }
 
     @Test
-    void pemInAnEncodingWithoutAByteOrderMarkIsRefused() {
-        SavedFiles.refused("# Köln\n-----BEGIN CERTIFICATE-----\n")
-                .forEach((form, content) ->
-                        assertThatThrownBy(() -> PemFile.of(Path.of("ca.pem"), content), form)
-                                .hasMessageContainingAll("ca.pem", "save the file as UTF-8"));
+    void commentsMayBeInLatin1ButUtf16NeedsItsByteOrderMark() throws Exception {
+        String text = "# Köln\n" + Files.readString(folder.resolve("rsa.crt"));
+        Path name = Path.of("ca.pem");
+
+        assertThat(PemFile.of(name, text.getBytes(StandardCharsets.ISO_8859_1)).certificates())
+                .isEqualTo(file("rsa.crt").certificates());
+        assertThatThrownBy(PemFile.of(name, text.getBytes(StandardCharsets.UTF_16LE))::certificates)
+                .hasMessageContainingAll("ca.pem", "save the file as UTF-8");
     }
 
     @Test
