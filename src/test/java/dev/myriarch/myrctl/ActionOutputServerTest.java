@@ -33,6 +33,8 @@ final class ActionOutputServerTest {
 
     private final List<String> bodies = new CopyOnWriteArrayList<>();
 
+    private boolean isTerminal = true;
+
     @TempDir private Path folder;
 
     @Test
@@ -178,23 +180,40 @@ final class ActionOutputServerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, '', 0", "true, '', 1", "false, '\"redaction\"', 1"})
-    void unpinAsksOnlyAboutAnUndoneCommitOrLostMasking(boolean isUndone, String masks, int exitCode)
-            throws IOException {
-        String plan =
-                "{\"commitsKnown\": true, \"gains\": [{\"undone\": %s}], \"lostMasks\": [%s]}"
-                        .formatted(isUndone, masks);
+    @ValueSource(strings = {"fleet promote web", "fleet revert web", "fleet unpin web"})
+    void aScriptChangesAFleetOnlyWithYes(String command) throws IOException {
+        isTerminal = false;
+        String plan = "{\"commitsKnown\": true}";
+
+        CommandRun refused = run(plan, "{}", command + " --reason test");
+
+        assertThat(refused.exitCode()).as(refused.transcript()).isEqualTo(2);
+        assertThat(refused.err()).contains("add --yes");
+        assertThat(bodies).allMatch(String::isEmpty);
+
+        CommandRun confirmed = run(plan, "{}", command + " --reason test --yes");
+
+        assertThat(confirmed.exitCode()).as(confirmed.transcript()).isZero();
+        assertThat(bodies).anyMatch(each -> each.contains("reason"));
+    }
+
+    @Test
+    void theQuestionOfAnUnpinNamesLostMasking() throws IOException {
+        String plan = "{\"masking\": [{\"kind\": \"lost\", \"message\": \"logs: no mask\"}]}";
         CommandRun run = run(plan, "{}", "fleet unpin web");
 
-        assertThat(run.exitCode()).as(run.transcript()).isEqualTo(exitCode);
+        assertThat(run.err())
+                .contains(
+                        "Unpin fleet web, although data may be exported unmasked (logs: no mask)?");
+        assertThat(run.exitCode()).as(run.transcript()).isEqualTo(1);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {200, 500})
-    void unpinAsksIfItsCommitsAreUnknown(int status) throws IOException {
+    void unpinAsksWithOrWithoutAPlan(int status) throws IOException {
         CommandRun run =
                 run(
-                        "{\"commitsKnown\": false}",
+                        "{\"commitsKnown\": true}",
                         "{}",
                         "fleet unpin web",
                         head -> head.contains("unpin-plan") ? status : 200);
@@ -250,15 +269,16 @@ final class ActionOutputServerTest {
                                             .formatted(status.applyAsInt(head), body.length(), body)
                                             .getBytes(StandardCharsets.US_ASCII));
                 })) {
-            return CommandRun.typing(
-                    folder,
+            Map<String, String> access =
                     Map.of(
                             "MYRCTL_SERVER",
                             "http://127.0.0.1:" + server.port(),
                             "MYRCTL_TOKEN",
-                            "myra_x"),
-                    "no",
-                    arguments.split(" "));
+                            "myra_x");
+            String[] words = arguments.split(" ");
+            return isTerminal
+                    ? CommandRun.typing(folder, access, "no", words)
+                    : CommandRun.in(folder, access, words);
         }
     }
 }

@@ -33,11 +33,6 @@ public final class ConfirmationPrompt {
             throw CommandException.trouble(
                     "can't ask for confirmation without a terminal, so add --yes");
         }
-        prompt(cli, question);
-    }
-
-    /** Asks on the terminal, for a command that has its own rule for scripts. */
-    public static void prompt(CliContext cli, String question) {
         cli.err().print(question + "? [y/N] ");
         cli.err().flush();
         String answer = line(cli).strip().toLowerCase(Locale.ROOT);

@@ -13,8 +13,6 @@ import java.util.function.Supplier;
 /** What the commands that show a plan before they act have in common. */
 public final class PlanRequests {
     public static final String DRY_RUN = "Shows the commits and the diff, and changes nothing.";
-    public static final String YES =
-            "Skips the confirmation prompt, which appears only on a terminal.";
     private static final int NOT_FOUND = 404;
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int SERVER_ERROR = 500;
@@ -48,13 +46,6 @@ public final class PlanRequests {
         } finally {
             cli.err().flush();
         }
-    }
-
-    /** False only if the plan shows that no undone commit comes back and no masking is lost. */
-    public static boolean mayRestoreOrUnmask(ActionPlanView plan) {
-        return !plan.commitsKnown()
-                || !plan.lostMasks().isEmpty()
-                || plan.gains().stream().anyMatch(each -> each.undone());
     }
 
     /** The field that limits an action to the plan; none if the server gave no ID. */

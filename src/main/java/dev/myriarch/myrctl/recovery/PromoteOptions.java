@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -45,10 +46,7 @@ public final class PromoteOptions {
     @Option(names = "--dry-run", description = PlanRequests.DRY_RUN)
     private boolean isDryRun;
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = PlanRequests.YES)
-    private boolean isConfirmed;
+    @Mixin private final ConfirmationPrompt confirmation = new ConfirmationPrompt();
 
     public boolean isDryRun() {
         return isDryRun;
@@ -87,9 +85,7 @@ public final class PromoteOptions {
                                     cli, each, PromotionPlanView::new, PromotionPlanText::of));
             cli.err().print(text.orElse("! the server has no preview of this promotion\n"));
             cli.err().flush();
-            if (cli.hasPerson() && !isConfirmed) {
-                ConfirmationPrompt.prompt(cli, "Promote to fleet " + OutputText.plain(fleet));
-            }
+            confirmation.ask(cli, "Promote to fleet " + OutputText.plain(fleet));
             Map<String, Value> body = new LinkedHashMap<>(reason);
             body.put(field(), Value.of(plan.map(PromotionPlanView::revision).orElse(revision)));
             plan.ifPresent(each -> body.putAll(PlanRequests.id(each.planId())));

@@ -176,11 +176,8 @@ public final class FleetCommand {
     int unpin(
             @Parameters(paramLabel = "FLEET", description = "Fleet name.") String fleet,
             @Option(names = "--dry-run", description = PlanRequests.DRY_RUN) boolean dryRun,
-            @Option(
-                            names = {"-y", "--yes"},
-                            description = PlanRequests.YES)
-                    boolean isConfirmed,
             @Mixin ReasonOption reason,
+            @Mixin ConfirmationPrompt confirmation,
             @Mixin ActionOptions options) {
         Map<String, String> path = Map.of("name", fleet);
         Function<RestClient, ActionPlanView> plan =
@@ -196,8 +193,13 @@ public final class FleetCommand {
                 server -> {
                     Map<String, Value> body = reason.body();
                     ActionPlanView shown = PlanRequests.show(cli, () -> plan.apply(server));
-                    if (cli.hasPerson() && !isConfirmed && PlanRequests.mayRestoreOrUnmask(shown)) {
-                        ConfirmationPrompt.prompt(cli, "Unpin fleet " + OutputText.plain(fleet));
+                    PlanRequests.requireAccepted(shown.refusal());
+                    confirmation.ask(
+                            cli,
+                            "Unpin fleet "
+                                    + OutputText.plain(fleet)
+                                    + ActionPlanText.despiteLostMasking(List.of(shown)));
+                    if (!confirmation.isSkipped()) {
                         body.putAll(PlanRequests.id(shown.planId()));
                     }
                     return server.post(FleetActionResultView.UNPIN_FLEET, path, body);

@@ -78,7 +78,9 @@ final class PromotionServerTest {
 
             CommandRun run =
                     CommandRun.in(
-                            folder, access(fleet), promote("--revision", sha.substring(0, 7)));
+                            folder,
+                            access(fleet),
+                            promote("--revision", sha.substring(0, 7), "--yes"));
             assertThat(run.err()).contains("Check memory less often").doesNotContain("[y/N]");
             assertThat(run.out()).contains("linux-hosts will get revision " + sha.substring(0, 7));
 
