@@ -5925,7 +5925,7 @@ components:
     HistoryEntry:
       type: object
       description: A revision that changes what the fleet renders, or which versions it runs
-      required: [title, commits, commitCount, syncedAt, state, well, ran, reason, rolloutIds]
+      required: [title, commits, commitCount, syncedAt, state, well, ran, reason, rolloutIds, commitState]
       properties:
         title: {$ref: "#/components/schemas/RevisionTitle"}
         commits:

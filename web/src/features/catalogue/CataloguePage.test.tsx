@@ -34,14 +34,6 @@ describe('the catalogue', () => {
     });
   });
 
-  it('shows an entry from an older replica', async () => {
-    const api = await startApi();
-    const items = (await get('/catalogue')).items.map((each) => ({ ...each, loses: undefined }));
-    api.override('/catalogue', { status: 200, body: { items } });
-    renderPage(<CatalogueEntryPage />, '/catalogue/log-files', '/catalogue/:name');
-    await screen.findByText('Read access to the files.');
-  });
-
   it('says when an entry does not exist', async () => {
     await startApi();
     renderPage(<CatalogueEntryPage />, '/catalogue/nope', '/catalogue/:name');

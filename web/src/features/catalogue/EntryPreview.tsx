@@ -27,8 +27,6 @@ export function EntryPreview({
   const chosen = request.fleet !== '';
   const preview = useQuery({ ...cataloguePreviewQuery(entry.name, request), enabled: chosen });
   const { helmValues } = preview.data ?? entry;
-  // During a rolling update, an older replica sends no loses.
-  const loses = entry.loses ?? [];
   return (
     <div className={styles.column}>
       <Panel title="Requirements">
@@ -47,10 +45,10 @@ export function EntryPreview({
           )}
         </ul>
       </Panel>
-      {loses.length > 0 && (
+      {entry.loses.length > 0 && (
         <Panel title="What is lost">
           <ul className={styles.needs}>
-            {loses.map((loss) => (
+            {entry.loses.map((loss) => (
               <li key={loss}>{loss}</li>
             ))}
           </ul>

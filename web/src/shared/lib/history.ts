@@ -34,8 +34,6 @@ function faultOf(reason: HistoryReason | undefined): StatusWord {
 
 /** The state of a change in a fleet. The latest one in effect is green only if it is well. */
 export function entryStatus({ commitState, state, well, reason }: HistoryEntry): StatusWord {
-  // During a rolling update, an older replica sends no commitState.
-  if (!commitState) return { tone: 'unknown', word: 'Unknown' };
   const status = COMMIT_STATES[commitState];
   const faulty = state === 'running' ? !well : reason.code === 'regression';
   return commitState === 'in_effect' && faulty ? { ...status, tone: faultOf(reason).tone } : status;

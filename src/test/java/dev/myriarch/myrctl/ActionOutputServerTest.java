@@ -235,6 +235,27 @@ final class ActionOutputServerTest {
                 .noneMatch(each -> each.contains("planId"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "wait gitops --for abcdef0 --timeout 1s, contains=, 500, 2",
+        "wait gitops --for abcdef0 --timeout 1s, contains=, 403, 4",
+        "describe fleet web, /promotion, 404, 1",
+        "fleet promote web --reason test --yes, /promotion-plan, 404, 1"
+    })
+    void anErrorResponseEndsTheCommand(String command, String request, int status, int exitCode)
+            throws IOException {
+        CommandRun run =
+                run(
+                        "{\"appliedCommit\": {\"sha\": \"1234567\"}, \"fleet\": {\"name\": \"web\"}}",
+                        "{}",
+                        command,
+                        head -> head.contains(request) ? status : 200);
+
+        assertThat(run.exitCode()).as(run.transcript()).isEqualTo(exitCode);
+        assertThat(run.err()).contains("returned " + status);
+        assertThat(bodies).allMatch(String::isEmpty);
+    }
+
     private CommandRun run(String toGet, String toPost, String arguments) throws IOException {
         return run(toGet, toPost, arguments, _ -> 200);
     }

@@ -149,7 +149,7 @@ public final class ActionPlanText {
                 .collect(Collectors.joining());
     }
 
-    /** Empty if the field is absent, as from a server of an earlier release. */
+    /** Empty if the field is absent. */
     public static String line(String text) {
         return text.isEmpty() ? "" : plain(text) + "\n";
     }

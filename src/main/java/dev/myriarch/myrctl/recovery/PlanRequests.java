@@ -20,8 +20,8 @@ public final class PlanRequests {
     private PlanRequests() {}
 
     /**
-     * Prints a plan on standard error, so that the output is only the result. A server of an
-     * earlier release has no plan, and a busy one must not keep an operator from a rollback.
+     * Prints a plan on standard error, so that the output is only the result. A server that is
+     * busy, or has no valid revision (404), must not keep an operator from a rollback.
      *
      * @return an empty view without a plan
      */

@@ -13,7 +13,6 @@ import dev.myriarch.platform.gen.view.PromotionPlanView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,7 +22,6 @@ import picocli.CommandLine.Option;
  * that.
  */
 public final class PromoteOptions {
-    private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
 
     /** How often a plan is shown when it keeps changing before the request arrives. */
@@ -77,18 +75,17 @@ public final class PromoteOptions {
     public FleetActionResultView promote(
             CliContext cli, RestClient server, String fleet, Map<String, Value> reason) {
         for (int attempt = 1; ; attempt++) {
-            Optional<PromotionPlanView> plan = planIfOffered(server, fleet);
-            plan.map(PromotionPlanView::refusal).ifPresent(PlanRequests::requireAccepted);
-            Optional<String> text =
-                    plan.map(each ->
+            PromotionPlanView plan = plan(server, fleet);
+            PlanRequests.requireAccepted(plan.refusal());
+            cli.err()
+                    .print(
                             PlanSteps.first(
-                                    cli, each, PromotionPlanView::new, PromotionPlanText::of));
-            cli.err().print(text.orElse("! the server has no preview of this promotion\n"));
+                                    cli, plan, PromotionPlanView::new, PromotionPlanText::of));
             cli.err().flush();
             confirmation.ask(cli, "Promote to fleet " + OutputText.plain(fleet));
             Map<String, Value> body = new LinkedHashMap<>(reason);
-            body.put(field(), Value.of(plan.map(PromotionPlanView::revision).orElse(revision)));
-            plan.ifPresent(each -> body.putAll(PlanRequests.id(each.planId())));
+            body.put(field(), Value.of(plan.revision()));
+            body.putAll(PlanRequests.id(plan.planId()));
             try {
                 return server.post(
                         FleetActionResultView.PROMOTE_FLEET, Map.of("name", fleet), body);
@@ -98,21 +95,6 @@ public final class PromoteOptions {
                 }
                 cli.err().println("! the promotion has changed since it was shown");
             }
-        }
-    }
-
-    /**
-     * A server of an earlier release has no plans. For an unknown fleet, the action gives the
-     * error.
-     */
-    private Optional<PromotionPlanView> planIfOffered(RestClient server, String fleet) {
-        try {
-            return Optional.of(plan(server, fleet));
-        } catch (RemoteException e) {
-            if (e.status() != NOT_FOUND || only != null) {
-                throw e;
-            }
-            return Optional.empty();
         }
     }
 

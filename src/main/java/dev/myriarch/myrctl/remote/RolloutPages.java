@@ -15,22 +15,10 @@ public final class RolloutPages {
     private RolloutPages() {}
 
     public static RolloutPageView get(RestClient server, List<Parameter> query) {
+        List<Parameter> asked = new ArrayList<>(query);
         if (query.stream().noneMatch(each -> KIND_FILTERS.contains(each.name()))) {
-            List<Parameter> withHosts = new ArrayList<>(query);
-            withHosts.add(new Parameter("includeHostPackages", "true"));
-            try {
-                return server.get(RolloutPageView.LIST_ROLLOUTS, Map.of(), withHosts);
-            } catch (RemoteException e) {
-                if (!isWithoutHostRollouts(e)) {
-                    throw e;
-                }
-            }
+            asked.add(new Parameter("includeHostPackages", "true"));
         }
-        return server.get(RolloutPageView.LIST_ROLLOUTS, Map.of(), query);
-    }
-
-    /** Whether the server is of an earlier release, which rejects a request for host rollouts. */
-    public static boolean isWithoutHostRollouts(RemoteException refusal) {
-        return String.valueOf(refusal.getMessage()).contains("unknown query parameter");
+        return server.get(RolloutPageView.LIST_ROLLOUTS, Map.of(), asked);
     }
 }

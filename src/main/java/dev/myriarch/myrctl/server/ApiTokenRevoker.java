@@ -4,47 +4,29 @@ import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.RestClient;
-import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.view.DependentEnrollmentTokenView;
 import dev.myriarch.platform.gen.view.TokenChangesView;
 import dev.myriarch.platform.gen.view.TokenRevocationView;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Revokes an API token, and prints what ended with it and what an administrator has to decide. */
 record ApiTokenRevoker(CliContext cli, RestClient server, boolean keepEnrollmentTokens) {
-    /** Empty if the server is of an earlier release. */
-    Optional<TokenRevocationView> run(String id, boolean dryRun) {
+    TokenRevocationView run(String id, boolean dryRun) {
         Map<String, String> path = Map.of("id", id);
         String keep = "keepEnrollmentTokens";
-        try {
-            return Optional.of(
-                    dryRun
-                            ? server.get(
-                                    TokenRevocationView.PREVIEW_TOKEN_REVOCATION,
-                                    path,
-                                    List.of(
-                                            new RestClient.Parameter(
-                                                    keep, String.valueOf(keepEnrollmentTokens))))
-                            : server.post(
-                                    TokenRevocationView.APPLY_TOKEN_REVOCATION,
-                                    path,
-                                    Map.of(keep, Value.of(keepEnrollmentTokens))));
-        } catch (RemoteException e) {
-            if (e.status() != 404) {
-                throw e;
-            }
-        }
-        if (!dryRun) {
-            server.delete(Operation.REVOKE_API_TOKEN, path);
-        }
-        cli.err()
-                .println(
-                        "warning: this server does not end the enrollment tokens that an API token created; see BY in myrctl get enrollment-tokens -o wide");
-        return Optional.empty();
+        return dryRun
+                ? server.get(
+                        TokenRevocationView.PREVIEW_TOKEN_REVOCATION,
+                        path,
+                        List.of(
+                                new RestClient.Parameter(
+                                        keep, String.valueOf(keepEnrollmentTokens))))
+                : server.post(
+                        TokenRevocationView.APPLY_TOKEN_REVOCATION,
+                        path,
+                        Map.of(keep, Value.of(keepEnrollmentTokens)));
     }
 
     void print(TokenRevocationView revocation, boolean dryRun) {

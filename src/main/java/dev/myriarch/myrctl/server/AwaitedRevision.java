@@ -17,26 +17,22 @@ import java.util.Optional;
 /** The commit that {@code myrctl wait} waits for. The server may have synced only a later one. */
 record AwaitedRevision(RestClient server, String prefix) {
     private static final int MIN_DIGITS = 4;
+    private static final int NOT_FOUND = 404;
 
-    /** Whether the revision is this commit or contains it. */
+    /**
+     * Whether the revision is this commit or contains it. The server cannot search for a short
+     * prefix, or in a revision that its sync history lacks.
+     */
     boolean isIn(String revision) {
-        if (revision.isEmpty() || revision.startsWith(prefix)) {
+        if (revision.isEmpty() || revision.startsWith(prefix) || prefix.length() < MIN_DIGITS) {
             return revision.startsWith(prefix);
         }
-        try {
-            return server.get(
-                            CommitDetailView.GET_COMMIT,
-                            Map.of("sha", revision),
-                            List.of(new RestClient.Parameter("contains", prefix)))
-                    .contains();
-        } catch (RemoteException e) {
-            if (e.kind() == RemoteException.Kind.UNREACHABLE) {
-                throw e;
-            }
-            // An older server lacks the route or the parameter; only the commit itself counts
-            // there.
-            return false;
-        }
+        return find(
+                        CommitDetailView.GET_COMMIT,
+                        Map.of("sha", revision),
+                        List.of(new RestClient.Parameter("contains", prefix)))
+                .map(commit -> commit.contains())
+                .orElse(false);
     }
 
     /** Why the server has not applied the commit, if it has rejected it or holds it back. */
@@ -124,7 +120,7 @@ record AwaitedRevision(RestClient server, String prefix) {
         try {
             return Optional.of(server.get(call, path, query));
         } catch (RemoteException e) {
-            if (e.kind() != RemoteException.Kind.REFUSED) {
+            if (e.status() != NOT_FOUND) {
                 throw e;
             }
             return Optional.empty();
@@ -135,7 +131,7 @@ record AwaitedRevision(RestClient server, String prefix) {
         try {
             return rejection(server.get(GitOpsSyncStatusView.GET_GIT_OPS_STATUS));
         } catch (RemoteException e) {
-            if (e.kind() == RemoteException.Kind.UNREACHABLE) {
+            if (e.kind() != RemoteException.Kind.NOT_PERMITTED) {
                 throw e;
             }
             // It only explains the wait, so a caller who may not read the status waits anyway.

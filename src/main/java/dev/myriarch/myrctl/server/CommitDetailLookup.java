@@ -19,10 +19,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * Stands in for a fleet's history on a server of an earlier release, and while the commit that adds
- * the fleet is not applied. Pure.
- */
+/** Stands in for a fleet's history while the commit that adds the fleet is not applied. Pure. */
 final class CommitDetailLookup {
     private static final Set<String> FINAL_REASONS =
             Set.of("no_change", "pinned", "fleet_deleted", "stopped_rollout", "render_error");

@@ -4,7 +4,6 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
-import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import dev.myriarch.myrctl.view.AgentDescription;
@@ -109,15 +108,7 @@ public final class DescribeCommand implements Callable<Integer> {
         return RolloutDescription.of(rollout, targets.items());
     }
 
-    /** Empty on a server of an earlier release. */
     private static FleetPromotionView promotion(RestClient server, String fleet) {
-        try {
-            return server.get(FleetPromotionView.GET_FLEET_PROMOTION, Map.of("name", fleet));
-        } catch (RemoteException e) {
-            if (e.kind() != RemoteException.Kind.REFUSED) {
-                throw e;
-            }
-            return new FleetPromotionView(Value.ofNull());
-        }
+        return server.get(FleetPromotionView.GET_FLEET_PROMOTION, Map.of("name", fleet));
     }
 }

@@ -193,7 +193,6 @@ public final class FleetCommand {
                 server -> {
                     Map<String, Value> body = reason.body();
                     ActionPlanView shown = PlanRequests.show(cli, () -> plan.apply(server));
-                    PlanRequests.requireAccepted(shown.refusal());
                     confirmation.ask(
                             cli,
                             "Unpin fleet "

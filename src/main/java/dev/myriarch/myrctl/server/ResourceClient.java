@@ -4,7 +4,6 @@ import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import dev.myriarch.myrctl.remote.RolloutPages;
@@ -53,19 +52,6 @@ record ResourceClient(RestClient server, ResourceTable kind) {
     record Item(Value detail, Value summary) {}
 
     Found list(List<Parameter> filters, int limit) {
-        try {
-            return pages(filters, limit);
-        } catch (RemoteException e) {
-            if (!filters.contains(STRICT)
-                    || !String.valueOf(e.getMessage()).contains("unknown query parameter")) {
-                throw e;
-            }
-            // The server of an earlier release has only one kind of search.
-            return pages(filters.stream().filter(each -> !each.equals(STRICT)).toList(), limit);
-        }
-    }
-
-    private Found pages(List<Parameter> filters, int limit) {
         if (!accepts("offset")) {
             List<Value> items = items(server.get(kind.operation(), Map.of(), filters));
             return new Found(

@@ -20,7 +20,6 @@ import dev.myriarch.platform.gen.view.BlueprintView;
 import dev.myriarch.platform.gen.view.ChannelInfoView;
 import dev.myriarch.platform.gen.view.CommitSummaryView;
 import dev.myriarch.platform.gen.view.EnrollmentTokenView;
-import dev.myriarch.platform.gen.view.FacetCountView;
 import dev.myriarch.platform.gen.view.FleetSummaryView;
 import dev.myriarch.platform.gen.view.HostCredentialView;
 import dev.myriarch.platform.gen.view.HostSecretView;
@@ -292,12 +291,7 @@ enum ResourceTable {
 
     /** Not {@code agents.healthy}, which includes agents that are dropping data. */
     private static String healthyAgents(FleetSummaryView fleet) {
-        List<FacetCountView> states = fleet.status().agents().healthStates();
-        if (states.isEmpty()) {
-            // An empty fleet, or a server of an earlier release.
-            return fleet.status().agents().healthyText();
-        }
-        return states.stream()
+        return fleet.status().agents().healthStates().stream()
                 .filter(state -> state.value().equals("healthy"))
                 .map(state -> state.countText())
                 .findFirst()

@@ -84,7 +84,7 @@ public final class RolloutWatch {
                         : "";
         String waiting = rollout.waiting().text();
         boolean isBack = status.equals("rolling_back") || status.equals("rolled_back");
-        // A server of an older version sends no "failures".
+        // The server sends "failures" only with an error message.
         long failed = Math.max(rollout.counts().failed(), rollout.failures().agents());
         String error = rollout.failures().mostCommonError();
         String references =

@@ -18,7 +18,6 @@ import dev.myriarch.platform.gen.view.TokenRevocationView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -210,13 +209,13 @@ public final class TokenCommand {
             String subject = plain(token.name());
             if (!enrollment) {
                 ApiTokenRevoker revoker = new ApiTokenRevoker(cli, server, keep);
-                Optional<TokenRevocationView> result = revoker.run(token.id(), dryRun);
+                TokenRevocationView result = revoker.run(token.id(), dryRun);
                 cli.out()
                         .println(
                                 dryRun
                                         ? "would revoke " + subject
                                         : revoked(token, "programs can no longer use it"));
-                result.ifPresent(each -> revoker.print(each, dryRun));
+                revoker.print(result, dryRun);
                 return 0;
             }
             String notice = subject + ", which " + dependents(token);

@@ -55,8 +55,7 @@ final class WarningPrinter {
                             List.of(new RestClient.Parameter("limit", "1")));
             print(WarningText.ofOverview(overview, includesFleet));
         } catch (RemoteException _) {
-            // An earlier release lacks the route, and the command's own request reports other
-            // errors.
+            // The command's own request reports the error.
         }
     }
 }

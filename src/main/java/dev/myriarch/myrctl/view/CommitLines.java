@@ -34,7 +34,7 @@ public final class CommitLines {
 
     /**
      * The command of a {@code GitRevert}, then as shell comments its fleets, commits and warnings.
-     * Empty if the server sent none: an earlier release offers only a command for a whole range.
+     * Empty if the server sent none.
      */
     public static List<String> revert(GitRevertView revert) {
         List<String> lines = new ArrayList<>();

@@ -5,7 +5,6 @@ import static dev.myriarch.myrctl.view.DescriptionBuilder.around;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.platform.gen.view.FacetCountView;
 import dev.myriarch.platform.gen.view.FleetDetailView;
-import dev.myriarch.platform.gen.view.FleetPinView;
 import dev.myriarch.platform.gen.view.FleetPromotionView;
 import dev.myriarch.platform.gen.view.RolloutWaveView;
 import dev.myriarch.platform.gen.view.VersionCountView;
@@ -18,11 +17,6 @@ import java.util.stream.Collectors;
 public final class FleetDescription {
     private FleetDescription() {}
 
-    /** An older server sends no label. */
-    private static String pinnedCommit(FleetPinView pin) {
-        return pin.label().isEmpty() ? ShortId.ofHash(pin.revision()) : pin.label();
-    }
-
     public static String of(FleetDetailView detail, FleetPromotionView promotion) {
         DescriptionBuilder out = new DescriptionBuilder();
         out.field("Name", detail.fleet().name());
@@ -31,7 +25,7 @@ public final class FleetDescription {
         HistoryDescription.addStatus(out, detail.status().revisionStatus());
         out.field(
                 "Pinned",
-                around("to %s", pinnedCommit(detail.status().pin())),
+                around("to %s", detail.status().pin().label()),
                 around("by %s", detail.status().pin().pinnedByName()),
                 Durations.ago(detail.status().pin().pinnedAt()),
                 detail.status().pin().reason());
@@ -81,13 +75,6 @@ public final class FleetDescription {
                     "After",
                     String.join(", ", after),
                     "soak " + StageText.duration(promotion.soak()));
-        }
-        // Only for a server of an earlier release, which sends no revision status.
-        if (detail.status().revisionStatus().text().isEmpty()) {
-            out.field("Promoted", ShortId.ofHash(promotion.revision()));
-            out.lines(
-                    "Waiting for promotion",
-                    promotion.waiting().stream().map(StageText::waiting).toList());
         }
         out.entries("Labels", List.of(detail.fleet().labels()));
         // The contract leaves a policy's waves open; those of a rollout repeat their fields.

@@ -105,12 +105,11 @@ public final class HistoryDescription {
     /** One line, and one more for each commit if the entry has several. */
     private static List<String> heading(HistoryEntryView entry) {
         String label = entry.title().label();
-        String state = Terms.words(entry.commitState());
         String heading =
                 "%s, %s, synced %s"
                         .formatted(
                                 label,
-                                state.isEmpty() ? state(entry) : state,
+                                Terms.words(entry.commitState()),
                                 Durations.ago(entry.syncedAt()));
         List<String> commits = commits(entry);
         return commits.size() == 1 && commits.getFirst().startsWith(label)

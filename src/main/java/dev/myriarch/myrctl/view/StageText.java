@@ -8,7 +8,6 @@ import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.gen.GitOpsPlanStageDto;
 import dev.myriarch.platform.gen.view.GitOpsPlanStageView;
-import dev.myriarch.platform.gen.view.PromotionStageView;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,24 +74,6 @@ public final class StageText {
                         around(
                                 "; the soak cannot start, because there are no agents in %s",
                                 String.join(" or ", stage.withoutAgents())));
-    }
-
-    /** Why a revision that is not promoted waits, and until when. */
-    public static String waiting(PromotionStageView stage) {
-        String left = Durations.until(stage.expectedAt());
-        return plain(
-                "revision %s is %s: %s%s"
-                        .formatted(
-                                ShortRevision.of(stage.revision()),
-                                state(stage.state()),
-                                stage.message(),
-                                left.equals("0s") ? "" : around("; %s left", left)));
-    }
-
-    private static String state(String code) {
-        return code.equals("soaking") || code.equals("waiting")
-                ? "awaiting promotion"
-                : Terms.words(code);
     }
 
     /** The API's {@code 2h0m0s} as {@code 2h}. */

@@ -8,11 +8,9 @@ import java.util.StringJoiner;
 public final class Terms {
     private Terms() {}
 
-    /** The health of an agent's summary. An older server sends no {@code healthState}. */
+    /** The health of an agent's summary. */
     public static String healthOf(AgentSummaryView agent) {
-        String state = agent.healthState();
-        return words(state.isEmpty() ? agent.health() : state)
-                + (agent.queued() ? " (queued, no loss)" : "");
+        return words(agent.healthState()) + (agent.queued() ? " (queued, no loss)" : "");
     }
 
     /** The connection of an agent's summary. The API reports a revoked agent as offline. */
@@ -32,19 +30,9 @@ public final class Terms {
         return notes.toString();
     }
 
-    /** The sync state of an agent's summary. An older server sends no {@code syncState}. */
+    /** The sync state of an agent's summary. */
     public static String syncOf(AgentSummaryView agent) {
-        String state = agent.syncState();
-        if (!state.isEmpty()) {
-            return sync(state);
-        }
-        String released = agent.configSync();
-        return switch (released) {
-            case "none" -> sync("unmanaged");
-            case "drift" -> sync("waiting");
-            case "pending" -> sync("applying");
-            default -> words(released);
-        };
+        return sync(agent.syncState());
     }
 
     static String sync(String state) {

@@ -9,14 +9,6 @@ import org.junit.jupiter.api.Test;
 
 class TermsTest {
     @Test
-    void usesTheReleasedFieldsOfAnOlderServer() {
-        Value agent = Value.ofTexts(Map.of("health", "healthy", "configSync", "pending"));
-
-        assertThat(Terms.healthOf(new AgentSummaryView(agent))).isEqualTo("healthy");
-        assertThat(Terms.syncOf(new AgentSummaryView(agent))).isEqualTo("applying");
-    }
-
-    @Test
     void aStoppedRolloutKeepsTheReleasedCell() {
         Value agent =
                 new Value.Mapping(

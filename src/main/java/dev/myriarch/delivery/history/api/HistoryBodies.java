@@ -154,7 +154,7 @@ public record HistoryBodies(
                 .ran(status.ran())
                 .reason(reason(status.reason()))
                 .rolloutIds(status.rollouts().stream().map(RolloutId::uuid).toList())
-                .commitState(Optional.of(text(commits.stateOf(entry))));
+                .commitState(text(commits.stateOf(entry)));
     }
 
     RevisionLookupDto lookup(HistoryReader.Lookup lookup, List<RolloutSummaryDto> rollouts) {

@@ -18,7 +18,7 @@ public final class ShortRevision {
     /**
      * The fleet's own commit, also if the revision ends with another one.
      *
-     * @param label as in the fleet's status; empty from a server of an earlier release
+     * @param label as in the fleet's status; may be empty
      */
     public static String withLabel(String revision, String label) {
         return revision.startsWith(label) ? of(revision) : label;
