@@ -31,10 +31,9 @@ final class ImportSyntax {
      * @param args start with {@code import}
      */
     static void choose(CliContext cli, CommandLine command, List<String> args) {
-        List<String> ordered = ReleasedSyntax.actionFirst(command, args);
         boolean wantsHelp = args.stream().anyMatch(HELP::contains);
         CommandSpec spec = command.getCommandSpec();
-        if (ordered.indexOf(ACTION) == 1
+        if (args.indexOf(ACTION) == 1
                 && (wantsHelp || !isCollectorConfiguration(cli.resolve(Path.of(ACTION))))) {
             List.copyOf(spec.positionalParameters()).forEach(spec::remove);
         } else if (!wantsHelp) {

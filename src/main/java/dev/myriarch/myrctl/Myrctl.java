@@ -96,7 +96,6 @@ public final class Myrctl {
                         (problem, command, _) -> failed(cli, command, problem));
         CommandLine.IExecutionStrategy run = commandLine.getExecutionStrategy();
         commandLine.setExecutionStrategy(parsed -> {
-            ReleasedSyntax.warnOfUnusedOptions(cli, parsed);
             if (standardInputs(parsed) > 1) {
                 throw new ParameterException(
                         commandLine, "only one argument can be standard input");
@@ -107,10 +106,7 @@ public final class Myrctl {
         if (named != null && args[0].equals(Subcommand.IMPORT.text())) {
             ImportSyntax.choose(cli, named, List.of(args));
         }
-        return commandLine.execute(
-                named == null
-                        ? args
-                        : ReleasedSyntax.actionFirst(named, List.of(args)).toArray(String[]::new));
+        return commandLine.execute(args);
     }
 
     private static long standardInputs(CommandLine.ParseResult parsed) {
@@ -137,7 +133,6 @@ public final class Myrctl {
         CommandLine commandLine = BuildInfoOption.commandLine(new Myrctl());
         for (Subcommand subcommand : subcommands) {
             CommandLine command = new CommandLine(subcommand.create(cli));
-            ReleasedSyntax.of(subcommand).addTo(command);
             if (subcommand == Subcommand.IMPORT) {
                 command.addSubcommand(new ImportInventoryCommand(cli));
             }

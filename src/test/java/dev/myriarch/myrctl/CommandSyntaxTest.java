@@ -9,10 +9,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How command lines are parsed: help for each action, usage errors, and released forms. */
+/** How command lines are parsed: help for each action, and usage errors. */
 final class CommandSyntaxTest {
-    private static final int NOT_SIGNED_IN = 4;
-
     @TempDir private Path folder;
 
     private CommandRun run(String line) {
@@ -73,38 +71,19 @@ final class CommandSyntaxTest {
 
     @ParameterizedTest
     @CsvSource({
-        "agent --context prod restart web-1",
-        "agent --reason resync --context=prod restart web-1",
-        "fleet -o json --context prod set-version a 0.1.0",
-        "rollout -yo json --context prod approve a",
-        "rollout -ojson --context prod -- abort a",
-        "rollout --timeout 5m --context prod watch a",
-        "token --role viewer --fleet a --fleet b --context prod create ci",
-        "wait --for completed --context prod rollout a"
-    })
-    void optionsBeforeTheActionReachIt(String line) {
-        CommandRun run = run(line);
-
-        assertThat(run.exitCode()).as(run.transcript()).isEqualTo(NOT_SIGNED_IN);
-        assertThat(run.err().lines())
-                .singleElement()
-                .asString()
-                .contains("there is no context \"prod\"");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
+        "agent --context prod restart web-1, --context",
+        "fleet -o json set-version a 0.1.0, -o",
+        "rollout --yes approve a, --yes",
+        "token --role viewer create ci, --role",
         "rollout watch a --yes, --yes",
         "rollout approve a --wave few, --wave",
-        "rollout list --host a --host b, --host",
-        "rollout evidence a -o json, --output",
-        "token revoke ci -o json, --output",
+        "token revoke ci -o json, -o",
         "wait gitops --for a --revision a, --revision"
     })
-    void releasedOptionOfAnotherActionIsAcceptedWithAWarning(String line, String option) {
+    void anOptionBeforeItsActionOrOfAnotherActionIsRejected(String line, String option) {
         CommandRun run = run(line);
 
-        assertThat(run.exitCode()).as(run.transcript()).isEqualTo(NOT_SIGNED_IN);
-        assertThat(run.err()).containsOnlyOnce("ignores " + option);
+        assertThat(run.exitCode()).as(run.transcript()).isEqualTo(2);
+        assertThat(run.err()).contains("Unknown option", "'" + option + "'");
     }
 }

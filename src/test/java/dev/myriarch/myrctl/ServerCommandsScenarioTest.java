@@ -394,7 +394,7 @@ class ServerCommandsScenarioTest {
         Matcher version = Pattern.compile("(\\S+) \\(version, ").matcher(refused.err());
         assertThat(version.find()).isTrue();
         assertThat(done("rollout", "abort", version.group(1), "--yes").out()).contains("aborted");
-        assertThat(done("rollout", "--reason", "abort", "--yes", "approve", fleet).out())
+        assertThat(done("rollout", "approve", "--reason", "abort", "--yes", fleet).out())
                 .contains(fleet + ": running");
         // The other tests share the server, so no rollout stays active.
         Matcher config = Pattern.compile("(\\S+) \\(config").matcher(refused.err());

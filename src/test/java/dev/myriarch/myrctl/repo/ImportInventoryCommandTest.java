@@ -94,7 +94,7 @@ final class ImportInventoryCommandTest {
     void importsAnAnsibleFileNamedInventory() {
         repository();
         CommandRun.write(directory, "inventory", "[web]\nweb1\n");
-        assertThat(run(0, "import --dir gitops inventory inventory").out())
+        assertThat(run(0, "import inventory --dir gitops inventory").out())
                 .contains("labels: group.web");
     }
 
