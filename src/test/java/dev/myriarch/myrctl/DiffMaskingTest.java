@@ -36,7 +36,7 @@ final class DiffMaskingTest {
     }
 
     @Test
-    void terminalAndCommentBeginWithTheStepsAndScriptsGetTheWholeDiff() throws IOException {
+    void textAndCommentBeginWithTheSteps() throws IOException {
         starter("a", "secrets,cards");
         starter("b", "cards");
         String find = "-   find: [secrets, cards]\n+   find: [cards]\n";
@@ -50,9 +50,11 @@ final class DiffMaskingTest {
         assertThat(onTerminal("diff a/gitops b/gitops -o markdown"))
                 .containsSubsequence("###", steps, "⚠️")
                 .doesNotContain("<details>");
-        String whole = CommandRun.in(folder, "diff", "a/gitops", "b/gitops").out();
-        assertThat(whole).startsWith("--- base").contains("replace_pattern");
-        assertThat(onTerminal("diff a/gitops b/gitops --full")).isEqualTo(steps + "\n" + whole);
+        assertThat(CommandRun.in(folder, "diff", "a/gitops", "b/gitops").out())
+                .isEqualTo(onTerminal("diff a/gitops b/gitops"));
+        assertThat(onTerminal("diff a/gitops b/gitops --full"))
+                .startsWith(steps + "\n--- base")
+                .contains("replace_pattern");
         assertThat(CommandRun.in(folder, "diff", "a/gitops", "b/gitops", "-o", "json").err())
                 .startsWith("! linux-hosts: masking lost: logs: mask no longer finds secrets\n");
 

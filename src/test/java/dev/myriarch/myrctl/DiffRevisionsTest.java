@@ -110,12 +110,14 @@ final class DiffRevisionsTest {
     }
 
     @Test
-    void longValuesAreCutInMarkdownButNotInAPipe() {
+    void longValuesAreCutUnlessFullIsGiven() {
         CommandRun.in(folder, "init", "now");
         CommandRun.in(folder, "init", "next");
         CommandRun.in(folder.resolve("next"), "add", "remove-secrets", "--blueprint=linux-host");
 
         assertThat(CommandRun.in(folder, "diff", "now/gitops", "next/gitops").out())
+                .contains("myrctl diff --full");
+        assertThat(CommandRun.in(folder, "diff", "now/gitops", "next/gitops", "--full").out())
                 .contains("remove-secrets")
                 .doesNotContain("--full", "REDACTED");
         assertThat(

@@ -536,14 +536,14 @@ final class CommitActionsPgTest {
                 .contains(
                         "redact.v1",
                         "brings back what was undone: " + title(bad),
-                        "awaits promotion: " + fix)
+                        "awaits promotion: " + title(fix))
                 .doesNotContain("redact.v2");
         assertThat(post("/fleets/pay-production/actions/unpin", "\"planId\": \"other\""))
                 .isEqualTo(409);
         run("wait 1; expect pay-production.redact=");
 
         assertThat(myrctl(0, "fleet unpin pay-production"))
-                .contains("under its policy; it gets back the undone " + bad);
+                .contains("under its policy; it gets back the undone " + title(bad));
         run("wait 1; expect pay-production.redact=v1");
     }
 
@@ -577,7 +577,8 @@ final class CommitActionsPgTest {
         assertThat(myrctl(0, "rollout rollback pay-staging --dry-run"))
                 .contains("loses  " + title(bad))
                 .containsPattern("\n- +value: redact.v1");
-        assertThat(myrctl(0, "rollout rollback pay-staging")).contains("it loses " + title(bad));
+        assertThat(myrctl(0, "rollout rollback pay-staging"))
+                .contains("fleet pay-staging loses " + title(bad));
         run("wait 2");
         assertThat(myrctl(1, "commit undo %s --dry-run", bad))
                 .contains("only Git can undo", "git revert");

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 public final class DiffText {
     /** The description of the option {@code --full}. */
     public static final String FULL_OPTION =
-            "Shows long diffs and the statements of steps, also on a terminal and in Markdown.";
+            "Shows long diffs whole, and the statements that steps generate.";
 
     private static final int MAX_DIFF_CHARACTERS = 8_000;
     private static final int MAX_VALUE_CHARACTERS = 1_000;

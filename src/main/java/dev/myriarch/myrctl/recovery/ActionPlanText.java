@@ -3,7 +3,6 @@ package dev.myriarch.myrctl.recovery;
 import static dev.myriarch.myrctl.cli.OutputText.plain;
 
 import dev.myriarch.lib.base.Plural;
-import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.myrctl.cli.DiffText;
 import dev.myriarch.myrctl.view.CommitLines;
 import dev.myriarch.platform.gen.view.ActionPlanCommitView;
@@ -123,17 +122,16 @@ public final class ActionPlanText {
         StringBuilder out = new StringBuilder();
         for (String side : List.of("loses", "gains")) {
             for (ActionPlanCommitView commit : side.equals("loses") ? plan.loses() : plan.gains()) {
-                String author = plain(commit.author());
+                String state = commit.undone() ? "UNDONE" : "";
                 out.append(
-                                "%s  %s  %s%s%s"
-                                        .formatted(
-                                                side,
-                                                ShortRevision.compact(plain(commit.sha())),
-                                                commit.undone() ? "UNDONE  " : "",
-                                                plain(commit.subject()),
-                                                author.isEmpty() ? "" : " (" + author + ")")
-                                        .stripTrailing())
-                        .append('\n');
+                        "%s  %s\n"
+                                .formatted(
+                                        side,
+                                        CommitLines.line(
+                                                commit.sha(),
+                                                commit.subject(),
+                                                commit.author(),
+                                                state)));
             }
         }
         return out.toString();

@@ -6,7 +6,7 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.PlanSteps;
-import dev.myriarch.myrctl.view.TerminalText;
+import dev.myriarch.myrctl.view.TermNotes;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.view.Call;
 import dev.myriarch.platform.gen.view.CommitActionPlanView;
@@ -63,7 +63,7 @@ public final class CommitActionOptions {
     }
 
     /**
-     * @param text the response for a terminal
+     * @param text the response as text
      */
     public record Outcome(View response, String text, boolean isComplete) {}
 
@@ -98,33 +98,24 @@ public final class CommitActionOptions {
             query.add(new RestClient.Parameter("expedite", "true"));
         }
         CommitActionPlanView plan = server.get(action.plan(), Map.of("sha", sha), query);
-        String summary =
-                TerminalText.subjectsFirst(
-                        cli, plan.raw(), ActionPlanText.line(plan.summary()).strip());
+        String summary = ActionPlanText.line(plan.summary()).strip();
         if (plan.planId().isEmpty()) {
             return new Outcome(plan, summary + "\n" + ActionPlanText.gitRevert(plan), false);
         }
         boolean lacksConsent = plan.needsConsent() && !action.has("allowUnmasked");
         boolean isUndo = action.operation() == Operation.UNDO_COMMIT;
-        String warnings =
-                isUndo
-                        ? TerminalText.subjectsFirst(
-                                cli, plan.raw(), ActionPlanText.beforeUndo(plan))
-                        : "";
+        String steps = PlanSteps.first(plan, CommitActionPlanView::new, ActionPlanText::ofCommit);
         String text =
-                PlanSteps.first(cli, plan, CommitActionPlanView::new, ActionPlanText::ofCommit);
-        text += isUndo && cli.hasPerson() ? TerminalText.PIN : TerminalText.notes(cli, text);
+                isUndo
+                        ? ActionPlanText.beforeUndo(plan) + steps + TermNotes.PIN
+                        : TermNotes.appendedTo(steps);
         if (isDryRun) {
             return new Outcome(
                     plan,
-                    (cli.hasPerson() ? warnings : "")
-                            + text
-                            + (lacksConsent ? "! " + CONSENT + "\n" : "")
-                            + "would "
-                            + summary,
+                    text + (lacksConsent ? "! " + CONSENT + "\n" : "") + "would " + summary,
                     isPossibleEverywhere(plan));
         }
-        cli.err().print(warnings + text);
+        cli.err().print(text);
         cli.err().flush();
         if (lacksConsent) {
             throw CommandException.negative(CONSENT);

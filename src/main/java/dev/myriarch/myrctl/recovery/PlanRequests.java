@@ -30,8 +30,7 @@ public final class PlanRequests {
             ActionPlanView plan = request.get();
             // The action reports its own rejection.
             if (plan.refusal().isEmpty()) {
-                cli.err()
-                        .print(PlanSteps.first(cli, plan, ActionPlanView::new, ActionPlanText::of));
+                cli.err().print(PlanSteps.first(plan, ActionPlanView::new, ActionPlanText::of));
             }
             return plan;
         } catch (RemoteException e) {

@@ -77,10 +77,7 @@ public final class PromoteOptions {
         for (int attempt = 1; ; attempt++) {
             PromotionPlanView plan = plan(server, fleet);
             PlanRequests.requireAccepted(plan.refusal());
-            cli.err()
-                    .print(
-                            PlanSteps.first(
-                                    cli, plan, PromotionPlanView::new, PromotionPlanText::of));
+            cli.err().print(PlanSteps.first(plan, PromotionPlanView::new, PromotionPlanText::of));
             cli.err().flush();
             confirmation.ask(cli, "Promote to fleet " + OutputText.plain(fleet));
             Map<String, Value> body = new LinkedHashMap<>(reason);

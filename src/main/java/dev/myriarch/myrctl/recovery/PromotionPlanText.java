@@ -5,6 +5,7 @@ import static dev.myriarch.myrctl.cli.OutputText.plain;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.myrctl.cli.DiffText;
+import dev.myriarch.myrctl.view.CommitLines;
 import dev.myriarch.platform.gen.view.CommitTitleView;
 import dev.myriarch.platform.gen.view.PromotionPlanRevisionView;
 import dev.myriarch.platform.gen.view.PromotionPlanVersionView;
@@ -58,26 +59,12 @@ public final class PromotionPlanText {
         String state = revision.failed() ? "FAILED" : plain(revision.state());
         List<CommitTitleView> commits = revision.commits();
         return commits.isEmpty()
-                ? line(plain(revision.revision()), state, "", "")
+                ? CommitLines.line(revision.revision(), "", "", state) + "\n"
                 : commits.stream()
                         .map(each ->
-                                line(
-                                        plain(each.sha()),
-                                        state,
-                                        plain(each.subject()),
-                                        plain(each.author())))
+                                CommitLines.line(each.sha(), each.subject(), each.author(), state)
+                                        + "\n")
                         .collect(Collectors.joining());
-    }
-
-    private static String line(String sha, String state, String subject, String author) {
-        return "%s  %-8s  %s%s"
-                        .formatted(
-                                ShortRevision.compact(sha),
-                                state,
-                                subject,
-                                author.isEmpty() ? "" : " (" + author + ")")
-                        .stripTrailing()
-                + "\n";
     }
 
     private static String summary(PromotionPlanView plan) {

@@ -145,13 +145,10 @@ public final class DiffCommand implements Callable<Integer> {
             case "markdown" ->
                     cli.out().print(RenderingChange.markdown(changes, summary, masking, isFull));
             default -> {
-                if (cli.hasPerson() && !stat) {
+                if (!stat) {
                     cli.out().print(RenderingChange.stepsText(changes, isFull));
                 }
-                cli.out()
-                        .print(
-                                RenderingChange.text(
-                                        changes, summary, stat, isFull || !cli.hasPerson()));
+                cli.out().print(RenderingChange.text(changes, summary, stat, isFull));
             }
         }
         if (!form.equals("markdown")) {

@@ -58,7 +58,7 @@ record RenderingChange(Kind kind, List<String> samples, Optional<StepDiff> steps
         return summary;
     }
 
-    /** What a terminal shows before {@link #text}. */
+    /** Comes before {@link #text}. */
     static String stepsText(List<RenderingChange> changes, boolean isFull) {
         return steps(changes).text(isFull ? "" : WHOLE);
     }

@@ -7,7 +7,6 @@ import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.MaskingText;
 import dev.myriarch.myrctl.view.PlanSteps;
-import dev.myriarch.myrctl.view.TerminalText;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.view.ActionAcceptedView;
 import dev.myriarch.platform.gen.view.View;
@@ -68,22 +67,20 @@ public final class ActionOptions {
     public void print(CliContext cli, Value result, Supplier<String> text) {
         cli.out()
                 .println(
-                        OutputText.structured(output, PlanSteps.without(result))
-                                .orElseGet(() ->
-                                        TerminalText.subjectsFirst(cli, result, text.get())
-                                                .stripTrailing()));
+                        OutputText.structured(output, result)
+                                .orElseGet(() -> text.get().stripTrailing()));
         cli.out().flush();
     }
 
-    /** For {@code --dry-run}. A script gets the lost masking on standard error. */
+    /** For {@code --dry-run}. With JSON or YAML, the lost masking is named on standard error. */
     <T extends View> void printPlan(
             CliContext cli, T plan, Function<Value, T> view, Function<T, String> text) {
-        print(cli, plan, _ -> PlanSteps.first(cli, plan, view, text));
+        print(cli, plan, _ -> PlanSteps.first(plan, view, text));
         warnOfLostMasking(cli, plan);
     }
 
     void warnOfLostMasking(CliContext cli, View plan) {
-        if (!cli.hasPerson() || !isText()) {
+        if (!isText()) {
             MaskingText.warningsIn(plan).forEach(cli.err()::println);
             cli.err().flush();
         }

@@ -12,7 +12,7 @@ import dev.myriarch.myrctl.view.CommitDescription;
 import dev.myriarch.myrctl.view.DescriptionBuilder;
 import dev.myriarch.myrctl.view.FleetDescription;
 import dev.myriarch.myrctl.view.RolloutDescription;
-import dev.myriarch.myrctl.view.TerminalText;
+import dev.myriarch.myrctl.view.TermNotes;
 import dev.myriarch.platform.gen.view.AgentDetailView;
 import dev.myriarch.platform.gen.view.AgentEventListView;
 import dev.myriarch.platform.gen.view.BlueprintDetailView;
@@ -60,14 +60,14 @@ public final class DescribeCommand implements Callable<Integer> {
                                         "describe %s needs a name; \"myrctl get %s\" lists them"
                                                 .formatted(kind.singular(), kind.text())));
         try (RestClient server = options.connect(cli)) {
-            cli.out().print(describe(cli, server, kind, name));
+            cli.out().print(describe(server, kind, name));
             return 0;
         }
     }
 
-    static String describe(CliContext cli, RestClient server, ResourceTable kind, String name) {
+    static String describe(RestClient server, ResourceTable kind, String name) {
         ResourceClient.Item item = new ResourceClient(server, kind).get(name);
-        return TerminalText.of(cli, item.detail(), text(server, kind, name, item));
+        return TermNotes.appendedTo(text(server, kind, name, item));
     }
 
     private static String text(

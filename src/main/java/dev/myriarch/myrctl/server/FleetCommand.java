@@ -14,7 +14,7 @@ import dev.myriarch.myrctl.recovery.PromotionPlanText;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.FailureFormatter;
 import dev.myriarch.myrctl.view.PlanSteps;
-import dev.myriarch.myrctl.view.TerminalText;
+import dev.myriarch.myrctl.view.TermNotes;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.view.AcceptedFailuresView;
 import dev.myriarch.platform.gen.view.ActionPlanView;
@@ -93,8 +93,8 @@ public final class FleetCommand {
             PlanRequests.requireAccepted(plan.refusal());
             if (!dryRun) {
                 // With the prompt, so that the output is only the result.
-                cli.err().print(PlanSteps.first(cli, plan, RevertPlanView::new, text));
-                cli.err().print(cli.hasPerson() ? TerminalText.PIN : "");
+                cli.err().print(PlanSteps.first(plan, RevertPlanView::new, text));
+                cli.err().print(TermNotes.PIN);
                 cli.err().flush();
                 confirmation.ask(
                         cli,

@@ -15,8 +15,7 @@ import dev.myriarch.myrctl.repo.DeclarationOptions;
 import dev.myriarch.myrctl.repo.RepositoryFiles;
 import dev.myriarch.myrctl.view.MaskingText;
 import dev.myriarch.myrctl.view.PlanDiffs;
-import dev.myriarch.myrctl.view.PlanSteps;
-import dev.myriarch.myrctl.view.TerminalText;
+import dev.myriarch.myrctl.view.TermNotes;
 import dev.myriarch.platform.domain.IssueCode;
 import dev.myriarch.platform.gen.GitOpsPlanFileDto;
 import dev.myriarch.platform.gen.GitOpsPlanRequestDto;
@@ -110,18 +109,11 @@ public final class PlanCommand implements Callable<Integer> {
             cli.out()
                     .print(
                             switch (form) {
-                                case "json" ->
-                                        OutputText.json(PlanSteps.without(plan.raw())) + "\n";
-                                case "markdown" -> PlanFormatter.markdown(plan, detail(isFull));
-                                default ->
-                                        cli.hasPerson()
-                                                ? TerminalText.of(
-                                                        cli,
-                                                        plan.raw(),
-                                                        PlanFormatter.text(plan, detail(isFull)))
-                                                : PlanFormatter.forScripts(plan, detail(true));
+                                case "json" -> OutputText.json(plan.raw()) + "\n";
+                                case "markdown" -> PlanFormatter.markdown(plan, detail());
+                                default -> TermNotes.appendedTo(PlanFormatter.text(plan, detail()));
                             });
-            if (form.equals("json") || (form.equals("text") && !cli.hasPerson())) {
+            if (form.equals("json")) {
                 cli.out().flush();
                 MaskingText.warningsIn(plan).forEach(cli.err()::println);
             }
@@ -136,11 +128,11 @@ public final class PlanCommand implements Callable<Integer> {
         }
     }
 
-    private PlanDiffs.Detail detail(boolean isWhole) {
+    private PlanDiffs.Detail detail() {
         if (stat) {
             return PlanDiffs.Detail.NONE;
         }
-        return isWhole ? PlanDiffs.Detail.FULL : PlanDiffs.Detail.SHORTENED;
+        return isFull ? PlanDiffs.Detail.FULL : PlanDiffs.Detail.SHORTENED;
     }
 
     /**

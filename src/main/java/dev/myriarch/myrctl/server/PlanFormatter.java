@@ -21,7 +21,6 @@ import dev.myriarch.platform.gen.view.GitOpsPlanPipelineChangeView;
 import dev.myriarch.platform.gen.view.GitOpsPlanRestartCostView;
 import dev.myriarch.platform.gen.view.GitOpsPlanView;
 import dev.myriarch.platform.gen.view.GitOpsPlanWaveView;
-import dev.myriarch.platform.gen.view.MaskingChangeView;
 import dev.myriarch.platform.gen.view.MoveApprovalView;
 import dev.myriarch.platform.gen.view.NewReferenceView;
 import java.util.ArrayList;
@@ -44,16 +43,6 @@ final class PlanFormatter {
         return !plain(plan.confirmation()).isEmpty() || !plan.moveApprovals().isEmpty();
     }
 
-    /** For a terminal. */
-    static String text(GitOpsPlanView plan, PlanDiffs.Detail detail) {
-        return steps(plan, detail).text(whole(detail)) + text(shown(plan, detail), detail, true);
-    }
-
-    /** As in release 0.6.0: without steps and masking. */
-    static String forScripts(GitOpsPlanView plan, PlanDiffs.Detail detail) {
-        return text(plan, detail, false);
-    }
-
     private static StepSummary steps(GitOpsPlanView plan, PlanDiffs.Detail detail) {
         return detail == PlanDiffs.Detail.NONE ? new StepSummary() : PlanSteps.summary(plan);
     }
@@ -68,16 +57,15 @@ final class PlanFormatter {
                 : new GitOpsPlanView(PlanSteps.folded(plan.raw()));
     }
 
-    private static String text(GitOpsPlanView plan, PlanDiffs.Detail detail, boolean namesMasking) {
+    static String text(GitOpsPlanView plan, PlanDiffs.Detail detail) {
         PlanDiffs printer = new PlanDiffs(detail);
-        StringBuilder out = new StringBuilder();
-        for (String line : warnings(plan, namesMasking)) {
+        StringBuilder out = new StringBuilder(steps(plan, detail).text(whole(detail)));
+        for (String line : warnings(plan)) {
             out.append("! ").append(line).append('\n');
         }
-        for (GitOpsPlanFleetView fleet : plan.fleets()) {
+        for (GitOpsPlanFleetView fleet : shown(plan, detail).fleets()) {
             out.append(title(fleet)).append('\n');
-            details(fleet, namesMasking)
-                    .forEach(line -> out.append("    ").append(line).append('\n'));
+            details(fleet).forEach(line -> out.append("    ").append(line).append('\n'));
             out.append(printer.text(fleet));
         }
         PlanDeclarations.blocks(plan, false).forEach(out::append);
@@ -94,7 +82,7 @@ final class PlanFormatter {
         out.append(steps(plan, detail).markdown(whole(detail)));
         out.append(
                 fitting(
-                        warnings(plan, true).stream()
+                        warnings(plan).stream()
                                 .map(line -> "\n> ⚠️ " + Markdown.escaped(line) + "\n")
                                 .toList(),
                         Markdown.COMMENT_LIMIT / 3,
@@ -149,17 +137,17 @@ final class PlanFormatter {
     }
 
     private static String summary(GitOpsPlanFleetView fleet) {
-        return details(fleet, true).stream()
+        return details(fleet).stream()
                 .map(line -> "- " + Markdown.escaped(line) + "\n")
                 .collect(
                         Collectors.joining(
                                 "", "\n**" + Markdown.escaped(title(fleet)) + "**\n\n", ""));
     }
 
-    private static List<String> warnings(GitOpsPlanView plan, boolean namesMasking) {
+    private static List<String> warnings(GitOpsPlanView plan) {
         List<String> lines = new ArrayList<>();
         for (GitOpsPlanFleetView fleet : plan.fleets()) {
-            MaskingText.warnings(masking(fleet, namesMasking))
+            MaskingText.warnings(fleet.pipelines().masking())
                     .forEach(each -> lines.add(plain(fleet.name()) + ": " + each));
         }
         plan.moves().forEach(move -> lines.add(plain(move.text())));
@@ -316,7 +304,7 @@ final class PlanFormatter {
                 .formatted(plain(fleet.name()), fleet.changed(), agents(fleet.agents()));
     }
 
-    private static List<String> details(GitOpsPlanFleetView fleet, boolean namesMasking) {
+    private static List<String> details(GitOpsPlanFleetView fleet) {
         List<String> lines = new ArrayList<>();
         if (fleet.atOnce() > 0) {
             lines.add("at once: " + fleet.atOnce());
@@ -355,14 +343,10 @@ final class PlanFormatter {
                                     fleet.version().agents(),
                                     plain(fleet.version().executor())));
         }
-        lines.addAll(MaskingText.gains(masking(fleet, namesMasking)));
+        lines.addAll(MaskingText.gains(fleet.pipelines().masking()));
         lines.addAll(pipelineChanges(fleet));
         lines.addAll(restartCosts(fleet));
         return lines;
-    }
-
-    private static List<MaskingChangeView> masking(GitOpsPlanFleetView fleet, boolean isNamed) {
-        return isNamed ? fleet.pipelines().masking() : List.of();
     }
 
     /** Files that are sent again are among the restart costs. */

@@ -118,10 +118,7 @@ enum ResourceTable {
             column("WAITING", (RolloutSummaryView row) -> row.waiting().code())
                     .shownAs("WAITING", Terms::words),
             tableOnly(Column.of("AGE", RolloutSummaryView::createdAt, Durations::since)),
-            tableOnly(
-                    Column.of(
-                            "COMMIT",
-                            rollout -> Ellipsis.inMiddle(RolloutDescription.commit(rollout), 60))),
+            tableOnly(Column.of("COMMIT", ResourceTable::commit)),
             wide("TO", RolloutSummaryView::toRef).shownAs("TO", ShortId::ofHash),
             wide("BY", RolloutSummaryView::createdBy),
             wide("CREATED", RolloutSummaryView::createdAt),
@@ -287,6 +284,12 @@ enum ResourceTable {
 
     private static <T> Field<T> csvOnly(String title, Function<T, String> cell) {
         return new Field<>(Optional.empty(), false, Optional.of(Column.of(title, cell)));
+    }
+
+    /** The hash comes first, so that the column is aligned. */
+    private static String commit(RolloutSummaryView rollout) {
+        String hash = ShortId.ofHash(rollout.causedBy().sha());
+        return Ellipsis.inMiddle((hash + " " + rollout.causedBy().subject()).strip(), 60);
     }
 
     /** Not {@code agents.healthy}, which includes agents that are dropping data. */

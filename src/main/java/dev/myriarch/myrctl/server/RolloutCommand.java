@@ -84,7 +84,7 @@ public final class RolloutCommand {
                             description = "How long to watch, such as 30m (default: 24h).")
                     String timeout,
             @Mixin ActionOptions options) {
-        VerdictTracker verdicts = new VerdictTracker(cli);
+        VerdictTracker verdicts = new VerdictTracker();
         if (!watch) {
             return options.run(
                     cli,
@@ -121,7 +121,7 @@ public final class RolloutCommand {
             @Parameters(paramLabel = "ROLLOUT", description = RolloutResolver.HELP) String rollout,
             @Mixin ServerOptions options) {
         try (RestClient server = options.connect(cli)) {
-            cli.out().print(DescribeCommand.describe(cli, server, ResourceTable.ROLLOUTS, rollout));
+            cli.out().print(DescribeCommand.describe(server, ResourceTable.ROLLOUTS, rollout));
             return 0;
         }
     }
@@ -210,7 +210,7 @@ public final class RolloutCommand {
                         "Accepted finding %s\n%s%s"
                                 .formatted(
                                         plain(finding),
-                                        new VerdictTracker(cli).news(after),
+                                        new VerdictTracker().news(after),
                                         VerdictTracker.line(after)));
     }
 

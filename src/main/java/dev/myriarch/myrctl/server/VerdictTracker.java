@@ -1,8 +1,7 @@
 package dev.myriarch.myrctl.server;
 
-import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.view.RolloutVerdict;
-import dev.myriarch.myrctl.view.TerminalText;
+import dev.myriarch.myrctl.view.TermNotes;
 import dev.myriarch.platform.gen.view.RolloutView;
 import java.util.List;
 import java.util.Set;
@@ -15,13 +14,8 @@ final class VerdictTracker {
      */
     private static final Set<String> MOVING = Set.of("pending", "running");
 
-    private final CliContext cli;
     private List<?> printed = List.of();
     private List<String> printedFindings = List.of();
-
-    VerdictTracker(CliContext cli) {
-        this.cli = cli;
-    }
 
     /** The rollout's verdict with a line end; empty if it is no news. */
     String news(RolloutView rollout) {
@@ -36,10 +30,10 @@ final class VerdictTracker {
         }
         printed = verdict.identity();
         if (verdict.findingsIdentity().equals(printedFindings)) {
-            return TerminalText.of(cli, rollout.raw(), verdict.textWithoutFindings());
+            return TermNotes.appendedTo(verdict.textWithoutFindings());
         }
         printedFindings = verdict.findingsIdentity();
-        return TerminalText.of(cli, rollout.raw(), verdict.text());
+        return TermNotes.appendedTo(verdict.text());
     }
 
     /** The status line that follows a verdict: it refers to the findings by their numbers. */

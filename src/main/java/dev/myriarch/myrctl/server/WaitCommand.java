@@ -109,7 +109,7 @@ public final class WaitCommand {
     private final class Poll {
         private final RestClient server;
         private final List<String> awaited;
-        private final VerdictTracker verdicts = new VerdictTracker(cli);
+        private final VerdictTracker verdicts = new VerdictTracker();
         private final Set<String> reasons = new HashSet<>();
         private String unmet;
         private String fleetName = "";

@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.view;
 import static dev.myriarch.myrctl.view.DescriptionBuilder.around;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.platform.gen.view.CommitSummaryView;
 import dev.myriarch.platform.gen.view.CommitTitleView;
@@ -18,17 +19,23 @@ import java.util.Map;
 public final class CommitLines {
     private CommitLines() {}
 
-    /** Hash, subject and author of each commit. */
+    /**
+     * Such as {@code "Add a filter" (a1b2c3d) by Ops, UNDONE}. Each part but the hash may be empty.
+     */
+    public static String line(String sha, String subject, String author, String state) {
+        return OutputText.plain(
+                ShortRevision.withSubject(ShortId.ofHash(sha), subject)
+                        + around(" by %s", author)
+                        + around(", %s", state));
+    }
+
     static List<String> of(List<FleetCommitView> commits) {
         return ofTitles(commits.stream().map(each -> new CommitTitleView(each.raw())).toList());
     }
 
     static List<String> ofTitles(List<CommitTitleView> commits) {
         return commits.stream()
-                .map(each ->
-                        ShortId.ofHash(each.sha())
-                                + around(" %s", each.subject())
-                                + around(" (%s)", each.author()))
+                .map(each -> line(each.sha(), each.subject(), each.author(), ""))
                 .toList();
     }
 

@@ -105,16 +105,17 @@ public final class HistoryDescription {
     /** One line, and one more for each commit if the entry has several. */
     private static List<String> heading(HistoryEntryView entry) {
         String label = entry.title().label();
-        String heading =
-                "%s, %s, synced %s"
+        String state =
+                "%s, synced %s"
                         .formatted(
-                                label,
-                                Terms.words(entry.commitState()),
-                                Durations.ago(entry.syncedAt()));
+                                Terms.words(entry.commitState()), Durations.ago(entry.syncedAt()));
         List<String> commits = commits(entry);
-        return commits.size() == 1 && commits.getFirst().startsWith(label)
-                ? List.of(heading + ":" + commits.getFirst().substring(label.length()))
-                : Stream.concat(Stream.of(heading), commits.stream().map("  "::concat)).toList();
+        boolean isOwnLabel =
+                entry.commits().stream().anyMatch(each -> each.sha().startsWith(label));
+        return commits.size() == 1 && isOwnLabel
+                ? List.of(commits.getFirst() + ", " + state)
+                : Stream.concat(Stream.of(label + ", " + state), commits.stream().map("  "::concat))
+                        .toList();
     }
 
     /** The parts of a reason, each of which the output has only once. */

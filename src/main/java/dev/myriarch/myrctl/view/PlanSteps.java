@@ -2,7 +2,6 @@ package dev.myriarch.myrctl.view;
 
 import dev.myriarch.delivery.rollout.graph.StepChange;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.platform.gen.view.RolloutChangeView;
 import dev.myriarch.platform.gen.view.StepChangeView;
 import dev.myriarch.platform.gen.view.View;
@@ -13,23 +12,19 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Reads the changed steps in a plan of the API, wherever it has a {@code RolloutChange}. People get
- * the steps and the folded diffs; scripts get the whole diffs, as in release 0.6.0. Pure.
+ * Reads the changed steps in a plan of the API, wherever it has a {@code RolloutChange}. Text has
+ * the steps and the folded diffs. Pure.
  */
 public final class PlanSteps {
-    private static final String STEPS = "steps";
     private static final String FOLDED = "foldedDiff";
 
     private PlanSteps() {}
 
-    /** The plan of a command that has {@code --dry-run}; on a terminal, steps come first. */
+    /** The text of a plan of a command that has {@code --dry-run}, with the steps first. */
     public static <T extends View> String first(
-            CliContext cli, T plan, Function<Value, T> view, Function<T, String> formatter) {
-        return cli.hasPerson()
-                ? summary(plan).text("--dry-run --output json")
-                        + TerminalText.subjectsFirst(
-                                cli, plan.raw(), formatter.apply(view.apply(folded(plan.raw()))))
-                : formatter.apply(plan);
+            T plan, Function<Value, T> view, Function<T, String> formatter) {
+        return summary(plan).text("--dry-run --output json")
+                + formatter.apply(view.apply(folded(plan.raw())));
     }
 
     public static StepSummary summary(View plan) {
@@ -85,23 +80,6 @@ public final class PlanSteps {
                 if (hasSteps(value)) {
                     fields.put("diff", value.at(FOLDED));
                 }
-                yield new Value.Mapping(fields);
-            }
-            default -> value;
-        };
-    }
-
-    /** For JSON and YAML. */
-    public static Value without(Value value) {
-        return switch (value) {
-            case Value.Sequence(List<Value> elements) ->
-                    new Value.Sequence(elements.stream().map(PlanSteps::without).toList());
-            case Value.Mapping(Map<String, Value> entries) -> {
-                Map<String, Value> fields = new LinkedHashMap<>(entries);
-                if (hasSteps(value)) {
-                    fields.keySet().removeAll(List.of(STEPS, FOLDED));
-                }
-                fields.replaceAll((_, each) -> without(each));
                 yield new Value.Mapping(fields);
             }
             default -> value;

@@ -2,6 +2,7 @@ package dev.myriarch.myrctl.view;
 
 import static dev.myriarch.myrctl.view.DescriptionBuilder.around;
 
+import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.gen.view.FleetCommitView;
 import dev.myriarch.platform.gen.view.RolloutCountsView;
 import dev.myriarch.platform.gen.view.RolloutDeclarationView;
@@ -128,10 +129,10 @@ public final class RolloutDescription {
         return purpose.equals("revert") || purpose.equals("restart") ? purpose : rollout.kind();
     }
 
-    /** The hash and subject of the commit that started a rollout; empty if none did. */
+    /** The subject and hash of the commit that started a rollout; empty if none did. */
     public static String commit(RolloutSummaryView rollout) {
-        return (ShortId.ofHash(rollout.causedBy().sha()) + " " + rollout.causedBy().subject())
-                .strip();
+        return ShortRevision.withSubject(
+                ShortId.ofHash(rollout.causedBy().sha()), rollout.causedBy().subject());
     }
 
     /** Of a rollout or a wave. */

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The changed steps that a terminal or a pull request comment begins with. Each is listed once,
+ * The changed steps that a plan, a diff or a pull request comment begins with. Each is listed once,
  * under the fleets that have it. Confined to one command.
  */
 public final class StepSummary {

@@ -245,7 +245,7 @@ final class CommitServerTest {
                     .contains(
                             "make Git agree: git revert --no-edit " + own.substring(0, 12) + "\n",
                             "which affects linux-hosts\n",
-                            "Scrape less often (Test)");
+                            "\"Scrape less often\" (" + own.substring(0, 7) + ") by Test");
             assertThat(
                             ApiClient.text(
                                     linux.get(

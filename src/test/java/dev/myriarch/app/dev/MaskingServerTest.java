@@ -47,12 +47,9 @@ final class MaskingServerTest {
             assertThat(fleet.myrctlOnTerminal("plan served/fleet --full").out())
                     .startsWith(added)
                     .contains("log_statements");
-            for (String command : List.of("plan served/fleet", "plan served/fleet -o json")) {
-                assertThat(myrctl(fleet, command))
-                        .contains("log_statements")
-                        .doesNotContain(
-                                "changed steps", "masking gained", "foldedDiff", "\"steps\"");
-            }
+            assertThat(myrctl(fleet, "plan served/fleet")).isEqualTo(plan);
+            assertThat(myrctl(fleet, "plan served/fleet -o json"))
+                    .contains("log_statements", "\"steps\"");
             assertThat(plan.lines())
                     .filteredOn(each -> each.contains("masking "))
                     .containsExactly("    masking gained: logs: mask now finds cards, emails");
@@ -68,9 +65,9 @@ final class MaskingServerTest {
                     .containsSubsequence("-   find: [cards, emails]\n+   find: [emails]\n", lost);
             CommandRun scripted = fleet.myrctl("plan served/fleet");
             assertThat(scripted.out())
-                    .contains("{processor: transform/mask, signal: logs, effect: leavesPath}")
-                    .doesNotContain(lost);
-            assertThat(scripted.err()).isEqualTo(lost);
+                    .contains(
+                            "{processor: transform/mask, signal: logs, effect: leavesPath}", lost);
+            assertThat(scripted.err()).isEmpty();
             assertThat(fleet.myrctl("plan served/fleet -o json").err()).isEqualTo(lost);
             fleet.edit(BLUEPRINT, "[emails]", "[cards, emails]");
             fleet.edit(FLEETS, SELF_TELEMETRY, "");
@@ -91,10 +88,9 @@ final class MaskingServerTest {
                         .doesNotContain("log_statements");
                 assertThat(myrctl(fleet, command))
                         .as(command)
-                        .contains("log_statements")
-                        .doesNotContain("changed steps");
+                        .isEqualTo(fleet.myrctlOnTerminal(command).out());
                 CommandRun json = fleet.myrctl(command + " -o json");
-                assertThat(json.out()).as(command).doesNotContain("foldedDiff");
+                assertThat(json.out()).as(command).contains("\"steps\"", "log_statements");
                 assertThat(json.err()).as(command).containsOnlyOnce(LACKS);
             }
             assertThat(

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
-import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.platform.gen.view.RolloutView;
 import org.junit.jupiter.api.Test;
 
 final class VerdictTrackerTest {
-    private final VerdictTracker verdicts = new VerdictTracker(CommandRun.context(false));
+    private final VerdictTracker verdicts = new VerdictTracker();
 
     @Test
     void aFindingThatPausesIsPrintedOnceWithItsCommand() {

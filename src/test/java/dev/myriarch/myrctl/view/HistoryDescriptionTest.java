@@ -42,7 +42,7 @@ final class HistoryDescriptionTest {
                         web    waiting c3  running (regression)  runs c2; 1 commit behind
                         db     running     -                     runs d3
                         """)
-                .contains("c3 Filter", "d3 Queue (Db)")
+                .contains("\"Filter?[2J\" (c3) by Web", "\"Queue\" (d3) by Db")
                 .doesNotContain("\033");
     }
 

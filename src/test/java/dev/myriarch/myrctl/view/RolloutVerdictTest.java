@@ -110,7 +110,7 @@ class RolloutVerdictTest {
                                 "kind": "config", "previousRevision": "abc1234",
                                 "causedBy": {"sha": "def5678", "subject": "Rotate the key"}
                                 """))
-                .contains("Preceded by: commit def5678 Rotate the key")
+                .contains("Preceded by: commit \"Rotate the key\" (def5678)")
                 .doesNotContain("myrctl");
     }
 

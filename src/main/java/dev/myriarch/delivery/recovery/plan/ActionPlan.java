@@ -30,8 +30,13 @@ public record ActionPlan(
         List<String> warnings) {
     private static final int ID_DIGITS = 16;
 
-    /** One sentence for a question. */
+    /** One sentence for a question. Commits come before the revision, which is only a hash. */
     public String summary() {
+        CommitDelta commits = target.commits();
+        if (label.isPresent() && !(commits.loses().isEmpty() && commits.gains().isEmpty())) {
+            return "fleet %s %s; its new revision is %s"
+                    .formatted(target.fleet(), String.join("; it ", clauses()), label.get());
+        }
         return label.map(each -> "fleet %s gets %s".formatted(target.fleet(), each))
                         .orElseGet(() ->
                                 "the action changes %s of fleet %s"
@@ -45,24 +50,30 @@ public record ActionPlan(
      * The commits and delays, as clauses that continue a sentence about the fleet; may be empty.
      */
     public String consequences() {
-        CommitDelta commits = target.commits();
-        return clause("it loses", CommitDelta.titles(commits.loses()))
-                + clause(
-                        "it gains",
-                        CommitDelta.titles(
-                                commits.gains().stream()
-                                        .filter(each -> !commits.restored().contains(each))
-                                        .toList()))
-                + clause(
-                        commits.restoresForCertain()
-                                ? "it gets back the undone"
-                                : "it may get back the undone",
-                        CommitDelta.titles(commits.restored()))
-                + clause("it can wait for", String.join(", for ", delays));
+        return clauses().stream().map("; it "::concat).collect(Collectors.joining());
     }
 
-    private static String clause(String start, String rest) {
-        return rest.isEmpty() ? "" : "; " + start + " " + rest;
+    private List<String> clauses() {
+        CommitDelta commits = target.commits();
+        List<FleetCommit> gained =
+                commits.gains().stream()
+                        .filter(each -> !commits.restored().contains(each))
+                        .toList();
+        return Stream.of(
+                        clause("loses", CommitDelta.titles(commits.loses())),
+                        clause("gains", CommitDelta.titles(gained)),
+                        clause(
+                                commits.restoresForCertain()
+                                        ? "gets back the undone"
+                                        : "may get back the undone",
+                                CommitDelta.titles(commits.restored())),
+                        clause("can wait for", String.join(", for ", delays)))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Optional<String> clause(String verb, String rest) {
+        return rest.isEmpty() ? Optional.empty() : Optional.of(verb + " " + rest);
     }
 
     /** The target as messages name it, with the fleet's own commit. */

@@ -61,15 +61,13 @@ public record CommitDelta(
                 .toList();
     }
 
-    /** Such as {@code a1b2c3d (Add a filter), 9f8e7d6 (Raise the limit)}. */
+    /** Such as {@code "Add a filter" (a1b2c3d), "Raise the limit" (9f8e7d6)}. */
     public static String titles(List<FleetCommit> commits) {
         return commits.stream()
                         .limit(MAX_NAMED)
                         .map(each ->
-                                ShortRevision.compact(each.sha())
-                                        + (each.subject().isEmpty()
-                                                ? ""
-                                                : " (" + each.subject() + ")"))
+                                ShortRevision.withSubject(
+                                        ShortRevision.compact(each.sha()), each.subject()))
                         .collect(Collectors.joining(", "))
                 + (commits.size() > MAX_NAMED
                         ? " and " + Plural.of(commits.size() - MAX_NAMED, "more commit")

@@ -117,9 +117,7 @@ public record GitRevert(
 
     private static String title(FleetCommit commit, FleetScope scope) {
         boolean isVisible = scope.seesAll() || commit.fleets().stream().anyMatch(scope::sees);
-        return ShortRevision.compact(commit.sha())
-                + (isVisible && !commit.subject().isEmpty()
-                        ? " (%s)".formatted(commit.subject())
-                        : "");
+        return ShortRevision.withSubject(
+                ShortRevision.compact(commit.sha()), isVisible ? commit.subject() : "");
     }
 }

@@ -42,6 +42,11 @@ public final class ShortRevision {
         return label(revision, COMPACT_DIGITS);
     }
 
+    /** Such as {@code "Add a filter" (a1b2c3d)}; only the hash if the subject is empty. */
+    public static String withSubject(String hash, String subject) {
+        return subject.isEmpty() ? hash : "\"%s\" (%s)".formatted(subject, hash);
+    }
+
     private static String label(String revision, int digits) {
         return HotfixId.parse(revision)
                 .map(HotfixId::label)

@@ -8,7 +8,7 @@ import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.server.ServerOptions;
 import dev.myriarch.myrctl.view.HistoryDescription;
-import dev.myriarch.myrctl.view.TerminalText;
+import dev.myriarch.myrctl.view.TermNotes;
 import dev.myriarch.myrctl.view.WarningText;
 import dev.myriarch.platform.gen.view.FleetHistoryOverviewView;
 import dev.myriarch.platform.gen.view.FleetHistoryView;
@@ -77,7 +77,7 @@ public final class FleetStatusCommand implements Callable<Integer> {
                 FleetHistoryView history =
                         server.get(FleetHistoryView.GET_FLEET_HISTORY, Map.of("name", fleet));
                 String text = HistoryDescription.ofFleet(history, limit);
-                print(format, history, () -> TerminalText.of(cli, history.raw(), text));
+                print(format, history, () -> TermNotes.appendedTo(text));
             }
             return 0;
         }
@@ -91,7 +91,7 @@ public final class FleetStatusCommand implements Callable<Integer> {
         WarningText.ofOverview(overview, _ -> true).forEach(cli.err()::println);
         cli.err().flush();
         String table = HistoryDescription.ofAll(overview);
-        print(format, overview, () -> table + TerminalText.notes(cli, table));
+        print(format, overview, () -> TermNotes.appendedTo(table));
     }
 
     private void print(String format, View response, Supplier<String> text) {
