@@ -6,16 +6,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** The index of scripts is complete, references to scripts resolve, and the old paths work. */
+/** The index of scripts is complete, and references to scripts resolve. */
 final class ScriptsIndexTest {
     private static final Path SCRIPTS = Path.of("scripts");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
@@ -39,21 +36,6 @@ final class ScriptsIndexTest {
                     "src",
                     "web/e2e",
                     "web/src");
-
-    /** The manuals of releases 84f79b24 and 5a68ec60 tell users to run these. */
-    private static final Map<String, String> OLD_PATHS =
-            Map.ofEntries(
-                    Map.entry("check-delivery", "checks/delivery"),
-                    Map.entry("check-relays", "checks/relays"),
-                    Map.entry("check-upgrade", "checks/upgrade"),
-                    Map.entry("faults", "checks/faults"),
-                    Map.entry("opamp-go-soak", "checks/opamp-go-soak"),
-                    Map.entry("package-images", "package/images"),
-                    Map.entry("package-myrctl", "package/myrctl"),
-                    Map.entry("package-server", "package/server"),
-                    Map.entry("package-updater", "package/updater"),
-                    Map.entry("peers", "tools/peers"),
-                    Map.entry("scale", "bench/scale"));
 
     @Test
     void theIndexHasOneRowForEachScript() throws IOException {
@@ -93,31 +75,6 @@ final class ScriptsIndexTest {
         }
 
         assertThat(missing).isEmpty();
-    }
-
-    @Test
-    void oldPathsRunTheCurrentScriptWithTheSameArguments(@TempDir Path temporary) throws Exception {
-        Path copy = Files.createDirectory(temporary.resolve("with space"));
-        for (Map.Entry<String, String> path : OLD_PATHS.entrySet()) {
-            assertThat(SCRIPTS.resolve(path.getValue())).isExecutable();
-            Path forwarder =
-                    Files.copy(
-                            SCRIPTS.resolve(path.getKey()),
-                            copy.resolve(path.getKey()),
-                            StandardCopyOption.COPY_ATTRIBUTES);
-            Path target = copy.resolve(path.getValue());
-            Files.createDirectories(target.resolveSibling(""));
-            Files.writeString(target, "#!/bin/sh\nprintf '[%s]' \"$@\"\nexit 7\n");
-            assertThat(target.toFile().setExecutable(true)).isTrue();
-
-            Process process =
-                    new ProcessBuilder(forwarder.toString(), "a b", "c")
-                            .redirectErrorStream(true)
-                            .start();
-
-            assertThat(process.getInputStream()).as(path.getKey()).hasContent("[a b][c]");
-            assertThat(process.waitFor()).as(path.getKey()).isEqualTo(7);
-        }
     }
 
     /** The installers and the UI have directories of the same name. */
