@@ -39,7 +39,11 @@ final class LogFile {
             split(reader, lines);
         } catch (TextException e) {
             throw new StartupException(
-                    "cannot read the log %s: %s; nothing was changed".formatted(file, e.located()));
+                    """
+                    cannot read the log %s: %s. If it is a damaged log in UTF-8, as after a crash, decompress it and run: \
+                    iconv -c -f UTF-8 -t UTF-8 LOG | tr -d '\\0' > NEW; nothing was changed\
+                    """
+                            .formatted(file, e.located()));
         } catch (IOException e) {
             throw new StartupException(
                     "cannot read the log %s; nothing was changed".formatted(file), e);

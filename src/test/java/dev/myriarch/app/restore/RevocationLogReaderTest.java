@@ -226,6 +226,20 @@ final class RevocationLogReaderTest {
         }
     }
 
+    @Test
+    void logThatACrashDamagedIsRefusedWithTheCommandThatRepairsIt() throws IOException {
+        for (String damage : List.of("\0".repeat(512) + "started\n", "started in K\303")) {
+            Path file =
+                    Files.writeString(
+                            directory.resolve("log"),
+                            "ready\n" + damage,
+                            StandardCharsets.ISO_8859_1);
+
+            assertThatThrownBy(() -> new RevocationLogReader(SIGNER).read(file))
+                    .hasMessageContaining("iconv -c -f UTF-8 -t UTF-8 LOG | tr -d '\\0' > NEW");
+        }
+    }
+
     private RevocationLog read(String log) throws IOException {
         Path file = directory.resolve("log");
         try (OutputStream out =
