@@ -31,9 +31,9 @@ public final class SecretText {
     }
 
     /**
-     * A key may be random bytes. Those are not UTF-8, and lack the zero bytes that make up a
-     * quarter of UTF-16 that is half ASCII. Stored data is encrypted with the result, so a file
-     * must never give another one.
+     * A key may be random bytes. Those are not UTF-8, and have an odd length or lack the zero bytes
+     * that make up a quarter of UTF-16 that is half ASCII. Stored data is encrypted with the
+     * result, so a file must never give another one.
      */
     static Secret read(byte[] content) {
         String asUtf8 = new String(content, StandardCharsets.UTF_8);
@@ -41,7 +41,8 @@ public final class SecretText {
             return read(TextDecoder.decode(content));
         }
         int withoutMark = content.length - 2;
-        if (asUtf8.chars().filter(c -> c == 0).count() * 4 < withoutMark) {
+        if (content.length % 2 == 1
+                || asUtf8.chars().filter(c -> c == 0).count() * 4 < withoutMark) {
             return new Secret(asUtf8.strip());
         }
         String text = TextDecoder.decode(content);

@@ -103,6 +103,16 @@ class TextDecoderTest {
         assertThat(accepted).isGreaterThan(1000);
     }
 
+    /** Saving it as UTF-8, as an error would advise, gives another key. */
+    @Test
+    void utf16WithAnAppendedLineFeedKeepsItsKey() {
+        byte[] text = "\uFEFFhunter2".getBytes(UTF_16LE);
+        byte[] content = Arrays.copyOf(text, text.length + 1);
+        content[text.length] = '\n';
+
+        assertThat(SecretText.read(content).reveal()).isEqualTo(releasedKey(content));
+    }
+
     private static String releasedKey(byte[] content) {
         String start = HexFormat.of().formatHex(content, 0, Math.min(4, content.length));
         boolean even = content.length % 2 == 0;
