@@ -114,7 +114,7 @@ class PlanScenarioTest {
                             "- redaction/remove-secrets\n",
                             "myrctl plan --full")
                     .hasSizeLessThan(25_000);
-            for (String whole : List.of("--output=text", "--output=json")) {
+            for (String whole : List.of("--full", "--output=json")) {
                 assertThat(run(server, "plan", files, whole).out())
                         .doesNotContain("REDACTED", "more items")
                         .hasSizeGreaterThan(50_000);

@@ -72,7 +72,7 @@ public final class ActionOptions {
         cli.out().flush();
     }
 
-    /** For {@code --dry-run}. With JSON or YAML, the lost masking is named on standard error. */
+    /** For {@code --dry-run}. A script also gets the lost masking on standard error. */
     <T extends View> void printPlan(
             CliContext cli, T plan, Function<Value, T> view, Function<T, String> text) {
         print(cli, plan, _ -> PlanSteps.first(plan, view, text));
@@ -80,7 +80,7 @@ public final class ActionOptions {
     }
 
     void warnOfLostMasking(CliContext cli, View plan) {
-        if (!isText()) {
+        if (!cli.hasPerson() || !isText()) {
             MaskingText.warningsIn(plan).forEach(cli.err()::println);
             cli.err().flush();
         }

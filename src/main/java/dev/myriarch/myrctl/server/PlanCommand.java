@@ -113,7 +113,7 @@ public final class PlanCommand implements Callable<Integer> {
                                 case "markdown" -> PlanFormatter.markdown(plan, detail());
                                 default -> TermNotes.appendedTo(PlanFormatter.text(plan, detail()));
                             });
-            if (form.equals("json")) {
+            if (form.equals("json") || (form.equals("text") && !cli.hasPerson())) {
                 cli.out().flush();
                 MaskingText.warningsIn(plan).forEach(cli.err()::println);
             }

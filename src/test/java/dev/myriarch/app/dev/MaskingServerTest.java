@@ -67,7 +67,7 @@ final class MaskingServerTest {
             assertThat(scripted.out())
                     .contains(
                             "{processor: transform/mask, signal: logs, effect: leavesPath}", lost);
-            assertThat(scripted.err()).isEmpty();
+            assertThat(scripted.err()).isEqualTo(lost);
             assertThat(fleet.myrctl("plan served/fleet -o json").err()).isEqualTo(lost);
             fleet.edit(BLUEPRINT, "[emails]", "[cards, emails]");
             fleet.edit(FLEETS, SELF_TELEMETRY, "");
