@@ -87,7 +87,6 @@ final class TestGroupsTest {
                         "DocumentationTest",
                         "ManualExamplesTest",
                         "MetricsReferencePgTest",
-                        "ReleasedInterfacesPgTest",
                         "UncalledMethodsTest")
                 .doesNotContain("AgentStorePgTest", "DevFleetScenarioTest");
     }

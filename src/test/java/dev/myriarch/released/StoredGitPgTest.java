@@ -24,7 +24,7 @@ class StoredGitPgTest {
         replay.open(session -> {
             // The commands also run on older data, but their output is an interface.
             assertThat(AcceptedBreaks.ofResponses(recording).problems(replay.differences(session)))
-                    .filteredOn(problem -> release.isLatest() || !problem.contains("myrctl "))
+                    .filteredOn(problem -> release.isLatest() || !problem.startsWith("myrctl "))
                     .isEmpty();
             session.actions().awaitEffectsOfCommands();
         });
