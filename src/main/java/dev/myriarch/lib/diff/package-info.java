@@ -1,4 +1,4 @@
-/** Differences between texts, with JGit. The updater's archive has no JGit. */
+/** Differences between texts, with JGit, which the updater lacks. Start with {@link LineDiff}. */
 @NullMarked
 package dev.myriarch.lib.diff;
 

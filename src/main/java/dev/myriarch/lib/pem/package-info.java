@@ -1,4 +1,4 @@
-/** Reads and writes keys and certificates as PEM. */
+/** Reads and writes keys and certificates as PEM. Start with {@link Pem}. */
 @NullMarked
 package dev.myriarch.lib.pem;
 

@@ -205,7 +205,7 @@ final class PromotionCodec {
                 stored.flag("idle"),
                 unproven,
                 stored.optionalFlag("needsOperator").orElse(false),
-                // No migration may add the flag to this column.
+                // While a replica of 0.7.0 can run, no migration may add the flag to this column.
                 stored.optionalFlag("renamed")
                         .orElseGet(() -> unproven.containsAll(Proof.ENDED_BY_RENAME.unproven())));
     }
