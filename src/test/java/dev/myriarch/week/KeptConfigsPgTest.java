@@ -144,12 +144,13 @@ final class KeptConfigsPgTest {
         String toFirst = revert + " --to " + world.git.commits().getFirst().shortSha();
         world.replaceLeader();
         run("wait 1");
-        assertThat(myrctl(0, toFirst + " --dry-run")).contains("can also lose " + afterBackup);
+        assertThat(myrctl(0, toFirst + " --dry-run"))
+                .contains("can also lose " + commitAfterBackup());
         run("return");
         assertThat(myrctl(1, revert)).contains("their previous revision is unknown");
         run("die pay-production-2");
         assertThat(myrctl(0, toFirst))
-                .contains("2 agents kept after a restore", "can also lose " + afterBackup);
+                .contains("2 agents kept after a restore", "can also lose " + commitAfterBackup());
 
         run("until pay-production.retry=; wait 8; return; until pay-production.retry=");
     }
@@ -163,7 +164,7 @@ final class KeptConfigsPgTest {
         run("until pay.batch=v3; wait 3");
 
         assertThat(myrctl(1, "commit undo " + first + " --reason test"))
-                .contains("lacks what hosts may have run since: " + afterBackup);
+                .contains("lacks what hosts may have run since: " + commitAfterBackup());
         run("git-revert v3; until pay.batch=v0; expect pay.queue=v2");
     }
 
@@ -179,7 +180,7 @@ final class KeptConfigsPgTest {
         assertThat(new OldOffersPg(database).dropConfigs(world.now())).isPositive();
 
         assertThat(myrctl(1, "commit undo " + faulty + " --fleet pay-staging --dry-run"))
-                .contains("lacks what hosts may have run since: " + afterBackup);
+                .contains("lacks what hosts may have run since: " + commitAfterBackup());
     }
 
     @Test
@@ -294,5 +295,9 @@ final class KeptConfigsPgTest {
         var run = world.leader().myrctl(List.of(command.split(" ", -1)));
         assertThat(run.exitCode()).as(run.transcript()).isEqualTo(exitCode);
         return (run.err() + run.out()).replaceAll("\\s+", " ");
+    }
+
+    private String commitAfterBackup() {
+        return "\"pay.queue=v2\" (%s)".formatted(afterBackup);
     }
 }
