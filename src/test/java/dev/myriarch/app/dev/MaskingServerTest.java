@@ -47,7 +47,10 @@ final class MaskingServerTest {
             assertThat(fleet.myrctlOnTerminal("plan served/fleet --full").out())
                     .startsWith(added)
                     .contains("log_statements");
-            assertThat(myrctl(fleet, "plan served/fleet")).isEqualTo(plan);
+            // The estimate of the duration varies between two plans.
+            String estimate = "takes at least \\w+";
+            assertThat(myrctl(fleet, "plan served/fleet").replaceAll(estimate, ""))
+                    .isEqualTo(plan.replaceAll(estimate, ""));
             assertThat(myrctl(fleet, "plan served/fleet -o json"))
                     .contains("log_statements", "\"steps\"");
             assertThat(plan.lines())
