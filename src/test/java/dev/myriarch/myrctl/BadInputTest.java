@@ -104,7 +104,7 @@ final class BadInputTest {
 
         assertThat(refused())
                 .contains(
-                        "a.yaml:1:1: error yaml_syntax: the text is not valid UTF-8; save the file as UTF-8");
+                        "a.yaml:1:4: error yaml_syntax: the text is not valid UTF-8; save the file as UTF-8");
     }
 
     @Test

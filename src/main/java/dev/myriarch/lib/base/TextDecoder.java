@@ -6,6 +6,8 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
@@ -20,14 +22,24 @@ public final class TextDecoder {
     /**
      * The text without its mark. Line ends stay as they are.
      *
-     * @throws TextException when the content is not text
+     * @throws TextException when the content is not text, with the position of the first fault
      */
     public static String decode(byte[] content) {
         try (var reader = new CheckingReader(new ByteArrayInputStream(content))) {
             return reader.readAllAsString();
+        } catch (TextException e) {
+            String valid = validStart(content);
+            throw new TextException(String.valueOf(e.getMessage()), valid, valid.length());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The text before the first malformed byte or NUL, without its mark. */
+    private static String validStart(byte[] content) {
+        CharBuffer text = CharBuffer.allocate(content.length);
+        charset(content).newDecoder().decode(ByteBuffer.wrap(content), text, true);
+        return text.flip().toString().replace("\uFEFF", "").split("\0", 2)[0];
     }
 
     /** As {@link #decode}, with CRLF replaced by LF. */

@@ -44,6 +44,20 @@ class TextDecoderTest {
         assertRefused(Arrays.copyOf("a: b".getBytes(UTF_16), 7));
     }
 
+    @Test
+    void refusalNamesTheLineAndColumnOfTheFirstFault() {
+        byte[] latin = ("# a\n".repeat(5000) + "city: Köln\n").getBytes(Charset.forName("latin1"));
+
+        assertThatThrownBy(() -> TextDecoder.decode(latin))
+                .isInstanceOfSatisfying(
+                        TextException.class,
+                        e -> assertThat(e.located()).startsWith("line 5001, column 8: "));
+        assertThatThrownBy(() -> TextDecoder.decode("ab\0".getBytes(UTF_16)))
+                .isInstanceOfSatisfying(
+                        TextException.class,
+                        e -> assertThat(e.located()).startsWith("line 1, column 3: "));
+    }
+
     private static void assertRefused(byte[] content) {
         assertThatThrownBy(() -> TextDecoder.decode(content))
                 .isInstanceOf(TextException.class)
