@@ -97,7 +97,7 @@ public final class Environment {
                     }
                     if (!plain.contains(key)) {
                         String hint =
-                                NearestKey.of(name, known)
+                                NearestKey.variable(name, known)
                                         .map(nearest -> "; did you mean " + nearest + "?")
                                         .orElse("");
                         problems.add(name, "no setting has this variable" + hint);

@@ -1,8 +1,10 @@
 package dev.myriarch.lib.settings;
 
 import dev.myriarch.lib.base.EditDistance;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /** Suggests a known key for a misspelt key. */
@@ -23,6 +25,19 @@ final class NearestKey {
                                 .thenComparing(Comparator.naturalOrder()))
                 .filter(found ->
                         EditDistance.between(key, found) <= Math.max(2, found.length() / 3));
+    }
+
+    /**
+     * As {@link #of}, but the words with which both variables begin do not count for the length.
+     * Otherwise any two short names in a section would be near each other.
+     */
+    static Optional<String> variable(String name, Collection<String> known) {
+        return of(name, known)
+                .filter(found -> {
+                    int differs = Arrays.mismatch(name.toCharArray(), found.toCharArray());
+                    int shared = found.lastIndexOf('_', differs - 1) + 1;
+                    return of(name.substring(shared), List.of(found.substring(shared))).isPresent();
+                });
     }
 
     /** The sentence for an unknown key. */

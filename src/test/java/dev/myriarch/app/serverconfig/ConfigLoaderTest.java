@@ -480,6 +480,18 @@ class ConfigLoaderTest {
     }
 
     @Test
+    void variableThatSharesOnlyItsSectionWithASettingGetsNoSuggestion() {
+        ConfigLoader wrong =
+                new ConfigLoader(Mode.PRODUCTION, Map.of("MYRIARCH_DATABASE_HOST", "x"));
+
+        assertThat(
+                        catchThrowableOfType(
+                                ConfigException.class, () -> wrong.loadDatabase(Optional.empty())))
+                .hasMessageContaining("MYRIARCH_DATABASE_HOST")
+                .hasMessageNotContaining("did you mean");
+    }
+
+    @Test
     void secretsComeFromTheirFiles() throws IOException {
         Path dsn = write("dsn", "  postgres://u:p@h/d\n");
         Path file = write("myriarchd.yaml", "database: {dsnFile: \"%s\"}\n".formatted(dsn));
