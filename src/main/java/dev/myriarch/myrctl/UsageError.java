@@ -28,6 +28,13 @@ final class UsageError {
                     : "there is no action \"%s\"; %s".formatted(word, choices(command));
         }
         String message = String.valueOf(problem.getMessage());
+        if (problem instanceof UnmatchedArgumentException
+                && !actions.isEmpty()
+                && command.getCommandSpec().args().stream()
+                        .allMatch(arg -> arg.isOption() && arg.type() == boolean.class)) {
+            return "%s; options follow the %s"
+                    .formatted(message, command.getParent() == null ? "command" : "action");
+        }
         return command.getParent() != null && message.equals("Missing required subcommand")
                 ? "%s needs an action; %s".formatted(command.getCommandName(), choices(command))
                 : message;

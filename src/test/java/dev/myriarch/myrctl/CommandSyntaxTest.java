@@ -59,7 +59,7 @@ final class CommandSyntaxTest {
                             rollout                       | rollout needs an action; choose from abort,
                             valdate                       | there is no command "valdate"; did you mean validate?
                             fleet set-version a           | Missing required parameter: 'VERSION'
-                            gitops --reason=a sync        | Unknown option: '--reason=a'
+                            gitops --reason=a sync        | Unknown option: '--reason=a'; options follow the action
                             gitops sync -o xml            | choose from text, json, yaml
                     """)
     void wrongUsageIsRejectedBeforeAnyRequest(String line, String message) {
