@@ -78,9 +78,6 @@ public final class CommitActionOptions {
         if (sha.isBlank() || (fleets != null && fleets.stream().anyMatch(String::isBlank))) {
             throw CommandException.trouble("the commit and --fleet must not be empty");
         }
-        if (!isDryRun && !action.fields().containsKey("reason")) {
-            throw CommandException.trouble("add --reason; it goes into the audit log");
-        }
     }
 
     public boolean isDryRun() {

@@ -53,13 +53,10 @@ public final class PromoteOptions {
     /**
      * @throws CommandException for a usage error
      */
-    public void check(Map<String, Value> reason) {
+    public void check() {
         if (only != null && (only.isBlank() || !revision.isEmpty())) {
             throw CommandException.trouble(
                     "--only needs a revision, and cannot be combined with --revision");
-        }
-        if (reason.isEmpty() && !isDryRun) {
-            throw CommandException.trouble("add --reason; it goes into the audit log");
         }
     }
 

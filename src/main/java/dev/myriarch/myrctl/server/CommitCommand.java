@@ -56,7 +56,7 @@ public final class CommitCommand {
                     boolean allowUnmasked,
             @Option(names = "--expedite", description = FleetCommand.EXPEDITE) boolean expedite,
             @Mixin CommitActionOptions commit,
-            @Mixin ReasonOption reason,
+            @Mixin RequiredReasonOption reason,
             @Mixin ActionOptions options) {
         Map<String, Value> fields = reason.body();
         fields.put("allowUnmasked", Value.of(allowUnmasked));
@@ -76,7 +76,7 @@ public final class CommitCommand {
                     "Shows the failures of a commit, then accepts them as intended or harmless. Findings about volume, pipelines and log contents are also accepted in later stages.")
     int accept(
             @Mixin CommitActionOptions commit,
-            @Mixin ReasonOption reason,
+            @Mixin RequiredReasonOption reason,
             @Mixin ActionOptions options) {
         return run(
                 commit,
@@ -93,7 +93,7 @@ public final class CommitCommand {
                     "Shows the plan, then gives fleets an urgent commit without its soak: alone where possible, and otherwise with the commits before it.")
     int promote(
             @Mixin CommitActionOptions commit,
-            @Mixin ReasonOption reason,
+            @Mixin RequiredReasonOption reason,
             @Mixin ActionOptions options) {
         return run(
                 commit,

@@ -51,11 +51,8 @@ public final class ConnectionCommand {
             return Optional.ofNullable(fleet);
         }
 
-        Map<String, Value> body(ReasonOption reason) {
+        Map<String, Value> body(RequiredReasonOption reason) {
             Map<String, Value> body = reason.body();
-            if (body.isEmpty()) {
-                throw CommandException.trouble("add --reason; it goes into the audit log");
-            }
             one().ifPresentOrElse(
                             name -> body.put("fleet", Value.of(name)),
                             () -> body.put("allFleets", Value.of(true)));
@@ -134,7 +131,7 @@ public final class ConnectionCommand {
             @Mixin Parts parts,
             @Option(names = "--dry-run", description = "Shows the preview, and changes nothing.")
                     boolean dryRun,
-            @Mixin ReasonOption reason,
+            @Mixin RequiredReasonOption reason,
             @Mixin ConfirmationPrompt confirmation,
             @Mixin ActionOptions options) {
         List<RestClient.Parameter> query = new ArrayList<>();
@@ -171,7 +168,10 @@ public final class ConnectionCommand {
             name = "clear",
             description =
                     "Clears a request and ends its rollout. Hosts keep the connection that they have.")
-    int clear(@Mixin Fleets fleets, @Mixin ReasonOption reason, @Mixin ActionOptions options) {
+    int clear(
+            @Mixin Fleets fleets,
+            @Mixin RequiredReasonOption reason,
+            @Mixin ActionOptions options) {
         return options.post(cli, Operation.CLEAR_CONNECTION, Map.of(), fleets.body(reason));
     }
 }

@@ -70,11 +70,11 @@ public final class FleetCommand {
                             names = "--dry-run",
                             description = "Shows the revisions and the diff, and changes nothing.")
                     boolean dryRun,
-            @Mixin ReasonOption reason,
+            @Mixin RequiredReasonOption reason,
             @Mixin ConfirmationPrompt confirmation,
             @Mixin ActionOptions options) {
         Map<String, String> path = Map.of("name", fleet);
-        Map<String, Value> body = dryRun ? Map.of() : withReason(reason);
+        Map<String, Value> body = reason.body();
         try (RestClient server = options.connect(cli)) {
             RevertPlanView plan =
                     server.get(
@@ -213,9 +213,10 @@ public final class FleetCommand {
     int promote(
             @Parameters(paramLabel = "FLEET", description = "Fleet name.") String fleet,
             @Mixin PromoteOptions promotion,
-            @Mixin ReasonOption reason,
+            @Mixin RequiredReasonOption reason,
             @Mixin ActionOptions options) {
-        promotion.check(reason.body());
+        promotion.check();
+        Map<String, Value> body = reason.body();
         try (RestClient server = options.connect(cli)) {
             if (promotion.isDryRun()) {
                 PromotionPlanView plan = promotion.plan(server, fleet);
@@ -223,9 +224,7 @@ public final class FleetCommand {
                 PlanRequests.requireAccepted(plan.refusal());
             } else {
                 options.print(
-                        cli,
-                        promotion.promote(cli, server, fleet, reason.body()),
-                        RevertFormatter::result);
+                        cli, promotion.promote(cli, server, fleet, body), RevertFormatter::result);
             }
         }
         return 0;
@@ -241,7 +240,7 @@ public final class FleetCommand {
                             description =
                                     "Shows what would restart and which variables would keep their values, and changes nothing.")
                     boolean dryRun,
-            @Mixin ReasonOption reason,
+            @Mixin RequiredReasonOption reason,
             @Mixin ActionOptions options) {
         if (dryRun) {
             return options.run(
@@ -251,22 +250,13 @@ public final class FleetCommand {
                                     RestartPlanView.GET_FLEET_RESTART_PLAN, Map.of("name", fleet)),
                     plan -> RevertFormatter.restartPlan(fleet, plan));
         }
-        Map<String, Value> body = withReason(reason);
+        Map<String, Value> body = reason.body();
         return options.run(
                 cli,
                 server ->
                         server.post(
                                 FleetActionResultView.RESTART_FLEET, Map.of("name", fleet), body),
                 RevertFormatter::result);
-    }
-
-    private static Map<String, Value> withReason(ReasonOption reason) {
-        Map<String, Value> body = reason.body();
-        if (body.isEmpty()) {
-            throw CommandException.trouble(
-                    "add --reason; it goes into the rollout and the audit log");
-        }
-        return body;
     }
 
     @Command(
