@@ -30,7 +30,7 @@ final class HostRolloutWiring {
                         packages,
                         new RolloutViewsPg(core.database()),
                         new RolloutStorePg(core.database()),
-                        runner,
+                        runner.planning(),
                         core.clock());
     }
 

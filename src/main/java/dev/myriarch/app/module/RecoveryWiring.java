@@ -89,7 +89,9 @@ final class RecoveryWiring {
                         new RevertStorePg(core.database()),
                         new RolloutStorePg(core.database()),
                         new RequestedRollouts(
-                                runner, new RolloutViewsPg(core.database()), core.clock()),
+                                runner.planning(),
+                                new RolloutViewsPg(core.database()),
+                                core.clock()),
                         core.bus(),
                         core.clock());
         RenderedConfigs rendered = core.stores().repository().rendered();

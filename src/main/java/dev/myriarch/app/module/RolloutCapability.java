@@ -306,8 +306,8 @@ public final class RolloutCapability implements Capability {
                                 views,
                                 () -> around(true),
                                 hostPackages,
-                                runner::catchUpWaits,
-                                runner::withholds,
+                                runner.configPlans()::catchUpWaits,
+                                runner.configPlans()::withholds,
                                 recovery.repairs()::obstacle),
                         promotions,
                         handlers,
@@ -352,7 +352,7 @@ public final class RolloutCapability implements Capability {
     }
 
     private void round() {
-        if (runner.catchUpWaits().takeDue(core.clock().instant())
+        if (runner.configPlans().catchUpWaits().takeDue(core.clock().instant())
                 || promotions.reconciler().isDue()) {
             scheduler.planSoon();
         }
@@ -461,7 +461,7 @@ public final class RolloutCapability implements Capability {
                     try {
                         recovery.reconciler().reconcilePins(promoted);
                     } finally {
-                        runner.plan();
+                        runner.configPlans().plan();
                     }
                 });
     }
@@ -623,7 +623,7 @@ public final class RolloutCapability implements Capability {
                 scheduler.planSoon();
             }
             case BusEvent.AgentStateChanged(var agents)
-                    when runner.catchUpWaits().awaitsAny(agents) ->
+                    when runner.configPlans().catchUpWaits().awaitsAny(agents) ->
                     scheduler.planSoon();
             case BusEvent.AgentStateChanged _, BusEvent.RolloutChanged _ -> scheduler.decideSoon();
             case BusEvent.DesiredStateChanged _,

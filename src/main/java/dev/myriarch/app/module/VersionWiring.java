@@ -64,7 +64,7 @@ final class VersionWiring {
                                 members,
                                 new DistributionHistory(
                                         new KeyValueStorePg(core.database(), core.clock()))),
-                        runner,
+                        runner.planning(),
                         new SkippedBridgeRecorder(
                                 core.database()
                                         .transactions(transaction ->

@@ -118,7 +118,7 @@ final class RestoredOffersPgTest {
     void anAgentThatAlreadyRunsTheNewCommitIsNotRolledBackToTheBackup() {
         restore();
         fleet.activate("r2", "extensions: {pprof: {}}\n");
-        fleet.replica().plan();
+        fleet.replica().configPlans().plan();
         set(AHEAD, "remote_config_hash = assigned_config_hash");
         assertThat(new OldOffersPg(fleet.database()).dropConfigs(fleet.clock().instant())).isOne();
         rollOut();

@@ -215,7 +215,7 @@ public final class HostRolloutLab implements AutoCloseable {
                         versions.hostPackages(),
                         new RolloutViewsPg(database),
                         new RolloutStorePg(database),
-                        versions.leader().runner(),
+                        versions.leader().runner().planning(),
                         versions.clock())
                 .plan(versions.snapshot().current().orElseThrow());
     }

@@ -403,7 +403,7 @@ class HostRolloutPgTest {
                 "",
                 TestRepository.MINIMAL_CONFIG + "extensions: {zpages: {}}\n");
         lab.versions.clock().advance(Duration.ofSeconds(1));
-        lab.versions.leader().runner().plan();
+        lab.versions.leader().runner().configPlans().plan();
         lab.after(1);
         assertThat(lab.versions.states()).containsExactly("host-1 pending", "host-2 in_progress");
 

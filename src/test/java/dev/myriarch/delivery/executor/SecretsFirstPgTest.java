@@ -184,7 +184,7 @@ class SecretsFirstPgTest {
         Instant now = lab.versions.clock().instant();
         assertThat(lab.versions.agents().releaseCredential(VersionLab.id(2), now)).isTrue();
         lab.versions.report(2, "0.162.0");
-        lab.versions.leader().runner().plan();
+        lab.versions.leader().runner().configPlans().plan();
         lab.versions.leader().runner().tick();
     }
 

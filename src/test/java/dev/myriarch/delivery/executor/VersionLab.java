@@ -269,7 +269,7 @@ public final class VersionLab implements AutoCloseable {
                                 rollouts(),
                                 new MemberVersionsPg(database()),
                                 new DistributionHistory(new KeyValueStorePg(database(), clock))),
-                        runner,
+                        runner.planning(),
                         new SkippedBridgeRecorder(
                                 database()
                                         .transactions(transaction ->

@@ -307,7 +307,7 @@ class VersionRolloutPgTest {
 
         lab.apply("r2", "0.149.1", MANUAL, POLICY, "", config.formatted("logs"));
         FleetInDatabase.letAllLack(lab.database());
-        lab.leader().runner().plan();
+        lab.leader().runner().configPlans().plan();
         lab.leader().plans().plan();
         assertThat(lab.rollouts().live()).hasSize(2);
         assertThat(lab.rollouts().find(version.id()).orElseThrow().state().status())

@@ -64,7 +64,7 @@ class PreviewPgTest {
                         fleet.previewer()
                                 .of(fleet.candidate("r" + step, more), _ -> Optional.empty());
                 fleet.activate("r" + step, more);
-                runner.plan();
+                runner.configPlans().plan();
 
                 Optional<FleetChange> change = preview.fleets().stream().findFirst();
                 Optional<PlannedRollout> planned = change.flatMap(FleetChange::rollout);

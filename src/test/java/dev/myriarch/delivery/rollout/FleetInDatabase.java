@@ -343,7 +343,7 @@ public final class FleetInDatabase implements AutoCloseable {
                 new FleetRenderer(agents, cache),
                 new RevertStorePg(database()),
                 rollouts(),
-                new RequestedRollouts(runner, new RolloutViewsPg(database()), clock),
+                new RequestedRollouts(runner.planning(), new RolloutViewsPg(database()), clock),
                 bus,
                 clock);
     }
@@ -453,7 +453,7 @@ public final class FleetInDatabase implements AutoCloseable {
                                             each -> marks().reconcile(each, reconciler::record))
                                     .orElseThrow());
                 });
-        runner.plan();
+        runner.configPlans().plan();
         runner.tick();
     }
 
@@ -514,7 +514,7 @@ public final class FleetInDatabase implements AutoCloseable {
     }
 
     public boolean withholds(String fleet, String revision) {
-        return runner.withholds(fleet, revision);
+        return runner.configPlans().withholds(fleet, revision);
     }
 
     /** The engine alone does what is due. */

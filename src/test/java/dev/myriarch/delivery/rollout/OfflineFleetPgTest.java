@@ -255,8 +255,8 @@ class OfflineFleetPgTest {
 
     private List<Waiting.Code> waits() {
         RolloutRunner leader = fleet.replica();
-        leader.plan();
-        return leader.catchUpWaits("f").stream().map(CatchUpWait::code).toList();
+        leader.configPlans().plan();
+        return leader.configPlans().catchUpWaits("f").stream().map(CatchUpWait::code).toList();
     }
 
     private void commitDuringOutage(String policy, int minutesOffline) {

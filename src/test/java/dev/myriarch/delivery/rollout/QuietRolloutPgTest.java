@@ -29,7 +29,7 @@ final class QuietRolloutPgTest {
         fleet.connect(1, Map.of());
         fleet.connect(2, Map.of());
         fleet.activate("r2", "extensions: {pprof: {}}\n");
-        runner.plan();
+        runner.configPlans().plan();
         runner.tick();
         runner.tick();
         watched.takeStatements();
@@ -117,12 +117,12 @@ final class QuietRolloutPgTest {
             fleet.database()
                     .update(lacking, parameters -> parameters.uuid(FleetInDatabase.id(2).uuid()));
         }
-        runner.plan();
+        runner.configPlans().plan();
         assertThat(fleet.rollout().id()).isEqualTo(first);
         assertThat(fleet.rollout().counts().total()).isEqualTo(2);
 
         fleet.activate("r3", "extensions: {zpages: {}}\n");
-        runner.plan();
+        runner.configPlans().plan();
         assertThat(fleet.rollout().id()).isNotEqualTo(first);
         assertThat(fleet.rollout().counts().total()).isEqualTo(2);
     }

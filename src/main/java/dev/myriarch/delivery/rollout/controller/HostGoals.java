@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Turns the target of a host package into the goal of a rollout. */
-record HostGoals(RolloutRunner runner) {
+record HostGoals(Planning planning) {
     /**
      * @param isProven hosts that are new or were offline get proven secrets without approvals and
      *     windows, because their exporters fail until then
@@ -33,17 +33,18 @@ record HostGoals(RolloutRunner runner) {
             HostTarget.Wanted target,
             boolean isProven) {
         PolicySnapshot policy =
-                runner.policy(
-                        current,
-                        PolicyNames.of(fleet, RolloutKind.of(hostPackage), false),
-                        RolloutKind.of(hostPackage));
+                planning.goals()
+                        .policy(
+                                current,
+                                PolicyNames.of(fleet, RolloutKind.of(hostPackage), false),
+                                RolloutKind.of(hostPackage));
         boolean isExpedited = isProven && hostPackage == HostPackage.SECRETS;
         Value.Mapping notes =
                 EphemeralNote.annotate(annotations(current, fleet, hostPackage, target), fleet);
         if (hostPackage != HostPackage.UPDATER) {
             // A new updater leaves the collector running: no queue is lost and no data flow
             // changes.
-            notes = runner.withDataFlow(notes, current, fleet);
+            notes = planning.goals().withDataFlow(notes, current, fleet);
         }
         return new Goal(
                 "",
@@ -85,7 +86,8 @@ record HostGoals(RolloutRunner runner) {
         Map<String, Value> entries = new LinkedHashMap<>();
         if (isProgram(hostPackage)) {
             entries.putAll(
-                    runner.annotations(
+                    planning.goals()
+                            .annotations(
                                     fleet.name(),
                                     RolloutKind.of(hostPackage),
                                     current.revisionOf(fleet.name()))

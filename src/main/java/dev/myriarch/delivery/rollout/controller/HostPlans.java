@@ -44,7 +44,7 @@ public final class HostPlans {
     private final HostPackages packages;
     private final RolloutViews views;
     private final RolloutStore rollouts;
-    private final RolloutRunner runner;
+    private final Planning planning;
     private final HostGoals goals;
     private final InstantSource clock;
     private final BoundedCycle<String> cycle;
@@ -69,13 +69,13 @@ public final class HostPlans {
             HostPackages packages,
             RolloutViews views,
             RolloutStore rollouts,
-            RolloutRunner runner,
+            Planning planning,
             InstantSource clock) {
         this.packages = packages;
         this.views = views;
         this.rollouts = rollouts;
-        this.runner = runner;
-        this.goals = new HostGoals(runner);
+        this.planning = planning;
+        this.goals = new HostGoals(planning);
         this.clock = clock;
         this.cycle = new BoundedCycle<>("planning of host rollouts", clock);
     }
@@ -158,7 +158,7 @@ public final class HostPlans {
     private void write(Snapshot current, Key key, HostTarget target) {
         for (int attempt = 0; attempt < RolloutRunner.ATTEMPTS; attempt++) {
             Instant now = clock.instant();
-            Optional<RolloutView> live = runner.live(key.fleet(), key.kind());
+            Optional<RolloutView> live = planning.live(key.fleet(), key.kind());
             Decision plan;
             String actor = HostGoals.actor(key.hostPackage());
             if (target instanceof HostTarget.Wanted wanted) {
@@ -171,7 +171,7 @@ public final class HostPlans {
                                 ? RolloutPlanner.planDeleted(view, now)
                                 : RolloutPlanner.plan(view, now);
             }
-            if (runner.write(plan, actor)) {
+            if (planning.write(plan, actor)) {
                 return;
             }
         }
@@ -217,7 +217,7 @@ public final class HostPlans {
         }
         // Only a new rollout needs the hosts that do not accept the package, which may be most.
         Decision whole =
-                runner.withCanaries(
+                planning.withCanaries(
                         search(fleet, key, goal, live, false),
                         view -> RolloutPlanner.plan(view, now));
         return creation(whole)
@@ -264,6 +264,12 @@ public final class HostPlans {
     private FleetView view(
             Key key, Optional<Goal> goal, List<Candidate> candidates, Optional<RolloutView> live) {
         return new FleetView(
-                key.fleet(), key.kind(), goal, candidates, live, Optional.empty(), runner.nextId());
+                key.fleet(),
+                key.kind(),
+                goal,
+                candidates,
+                live,
+                Optional.empty(),
+                planning.nextId());
     }
 }

@@ -23,12 +23,12 @@ import java.util.Set;
 
 /** Creates the rollouts that operators ask for: reverts and restarts. Thread-safe. */
 public final class RequestedRollouts {
-    private final RolloutRunner runner;
+    private final Planning planning;
     private final RolloutViews views;
     private final InstantSource clock;
 
-    public RequestedRollouts(RolloutRunner runner, RolloutViews views, InstantSource clock) {
-        this.runner = runner;
+    public RequestedRollouts(Planning planning, RolloutViews views, InstantSource clock) {
+        this.planning = planning;
         this.views = views;
         this.clock = clock;
     }
@@ -42,12 +42,12 @@ public final class RequestedRollouts {
 
     /** Finds the agents that a revert leaves out. */
     public MovedAgents moved() {
-        return runner.moved();
+        return planning.moved();
     }
 
     /** The fleet's policy for configurations. */
     public PolicySnapshot policy(Snapshot active, Fleet fleet) {
-        return runner.policy(active, fleet.updates().configPolicy(), RolloutKind.CONFIG);
+        return planning.goals().policy(active, fleet.updates().configPolicy(), RolloutKind.CONFIG);
     }
 
     /**
@@ -56,7 +56,8 @@ public final class RequestedRollouts {
      */
     public void revert(RolloutId id, Scope scope, Pin pin) {
         FleetView.Goal goal =
-                runner.goal(scope.active(), scope.fleet(), pin, pin.request().expedited());
+                planning.goals()
+                        .goal(scope.active(), scope.fleet(), pin, pin.request().expedited());
         Set<AgentId> held = moved().heldBy(scope.active(), pin);
         var own =
                 new Scope(
@@ -64,8 +65,8 @@ public final class RequestedRollouts {
                         scope.fleet(),
                         scope.agents().stream().filter(each -> !held.contains(each)).toList());
         for (int attempt = 0; attempt < RolloutRunner.ATTEMPTS; attempt++) {
-            Optional<RolloutView> live = runner.live(scope.fleet().name(), RolloutKind.CONFIG);
-            if (runner.write(plan(id, own, goal, live), pin.request().by())) {
+            Optional<RolloutView> live = planning.live(scope.fleet().name(), RolloutKind.CONFIG);
+            if (planning.write(plan(id, own, goal, live), pin.request().by())) {
                 return;
             }
         }
@@ -77,10 +78,11 @@ public final class RequestedRollouts {
      * was stopped. Does nothing while the fleet has a live rollout.
      */
     public void followGit(Scope scope) {
-        FleetView.Goal goal = runner.goal(scope.active(), scope.fleet());
+        FleetView.Goal goal = planning.goals().goal(scope.active(), scope.fleet());
         boolean _ =
-                runner.write(
-                        runner.keepingPause(plan(runner.nextId(), scope, goal, Optional.empty())),
+                planning.write(
+                        planning.keepingPause(
+                                plan(planning.nextId(), scope, goal, Optional.empty())),
                         RolloutRunner.GITOPS);
     }
 
@@ -89,7 +91,7 @@ public final class RequestedRollouts {
      * @return false when the fleet has a live rollout of configurations
      */
     public boolean restart(RolloutId id, Scope scope, String reason, AuditEvent record) {
-        FleetView.Goal current = runner.goal(scope.active(), scope.fleet());
+        FleetView.Goal current = planning.goals().goal(scope.active(), scope.fleet());
         FleetView.Goal goal =
                 new FleetView.Goal(
                         RolloutPurpose.RESTART,
@@ -99,14 +101,14 @@ public final class RequestedRollouts {
                         record.actor(),
                         reason,
                         policy(scope.active(), scope.fleet()).pausingOnFailure(),
-                        runner.fleetNotes(scope.active(), scope.fleet()));
-        return runner.write(plan(id, scope, goal, Optional.empty()), record);
+                        planning.goals().fleetNotes(scope.active(), scope.fleet()));
+        return planning.write(plan(id, scope, goal, Optional.empty()), record);
     }
 
     private Decision plan(
             RolloutId id, Scope scope, FleetView.Goal goal, Optional<RolloutView> live) {
         String fleet = scope.fleet().name();
-        return runner.withCanaries(
+        return planning.withCanaries(
                 new FleetView(
                         fleet,
                         RolloutKind.CONFIG,

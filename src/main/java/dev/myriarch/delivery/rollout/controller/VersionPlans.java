@@ -59,7 +59,7 @@ public final class VersionPlans {
     private final ActiveSnapshot snapshot;
     private final Choices choices;
     private final Stores stores;
-    private final RolloutRunner runner;
+    private final Planning planning;
     private final SkippedBridgeRecorder bridges;
     private final InstantSource clock;
     private final BoundedCycle<String> cycle;
@@ -105,14 +105,14 @@ public final class VersionPlans {
             ActiveSnapshot snapshot,
             Choices choices,
             Stores stores,
-            RolloutRunner runner,
+            Planning planning,
             SkippedBridgeRecorder bridges,
             InstantSource clock,
             LongSupplier term) {
         this.snapshot = snapshot;
         this.choices = choices;
         this.stores = stores;
-        this.runner = runner;
+        this.planning = planning;
         this.bridges = bridges;
         this.clock = clock;
         this.cycle = new BoundedCycle<>("planning of version rollouts", clock);
@@ -246,7 +246,7 @@ public final class VersionPlans {
     private void write(String fleet, Optional<Goal> goal, Optional<String> known, boolean isDue) {
         for (int attempt = 0; attempt < RolloutRunner.ATTEMPTS; attempt++) {
             Instant now = clock.instant();
-            Optional<RolloutView> live = runner.live(fleet, RolloutKind.VERSION);
+            Optional<RolloutView> live = planning.live(fleet, RolloutKind.VERSION);
             List<FleetView.Candidate> candidates =
                     goal.map(each -> candidates(fleet, each, live, isDue)).orElse(List.of());
             FleetView view =
@@ -259,7 +259,7 @@ public final class VersionPlans {
                             candidates,
                             live,
                             known,
-                            runner.nextId());
+                            planning.nextId());
             boolean isDeleted =
                     goal.isEmpty()
                             && snapshot.current()
@@ -268,15 +268,15 @@ public final class VersionPlans {
             Decision plan =
                     isDeleted
                             ? RolloutPlanner.planDeleted(view, now)
-                            : runner.withCanaries(view, each -> RolloutPlanner.plan(each, now));
+                            : planning.withCanaries(view, each -> RolloutPlanner.plan(each, now));
             if (plan.changes().stream().anyMatch(Change.Create.class::isInstance)
                     && !isGateReady(view)) {
                 // The fleet stays due, so the next run tries again.
                 unplanned.add(fleet);
                 return;
             }
-            Decision decision = isDeleted ? plan : runner.keepingPause(gated(view, plan, now));
-            if (runner.write(decision, goal.map(Goal::by).orElse(RolloutRunner.GITOPS))) {
+            Decision decision = isDeleted ? plan : planning.keepingPause(gated(view, plan, now));
+            if (planning.write(decision, goal.map(Goal::by).orElse(RolloutRunner.GITOPS))) {
                 decision.changes().stream()
                         .filter(Change.RecordPlannedTarget.class::isInstance)
                         .map(Change.RecordPlannedTarget.class::cast)
@@ -294,7 +294,9 @@ public final class VersionPlans {
         String revision = VersionNotes.of(goal.annotations()).commit();
         Map<String, Value> entries =
                 new LinkedHashMap<>(
-                        runner.annotations(fleet, RolloutKind.VERSION, revision).entries());
+                        planning.goals()
+                                .annotations(fleet, RolloutKind.VERSION, revision)
+                                .entries());
         entries.putAll(goal.annotations().entries());
         return new Goal(
                 goal.from(),
@@ -404,11 +406,12 @@ public final class VersionPlans {
                 isChosen ? RolloutOrigin.UI : RolloutOrigin.GITOPS,
                 choice.map(VersionSelection.Choice::by).orElse(RolloutRunner.GITOPS),
                 choice.map(VersionSelection.Choice::reason).orElse(""),
-                runner.policy(current, policy, RolloutKind.VERSION),
-                runner.withDataFlow(
-                        EphemeralNote.annotate(annotations(current, fleet, choice), fleet),
-                        current,
-                        fleet));
+                planning.goals().policy(current, policy, RolloutKind.VERSION),
+                planning.goals()
+                        .withDataFlow(
+                                EphemeralNote.annotate(annotations(current, fleet, choice), fleet),
+                                current,
+                                fleet));
     }
 
     /** What the executor is given stays the same for the whole rollout. */

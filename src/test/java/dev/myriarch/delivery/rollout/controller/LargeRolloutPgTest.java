@@ -60,7 +60,7 @@ final class LargeRolloutPgTest {
         FleetInDatabase.letAllLack(database);
         WatchedDatabase watched = new WatchedDatabase(own);
         RolloutRunner runner = fleet.replica(watched);
-        runner.plan();
+        runner.configPlans().plan();
         runner.tick();
         RolloutId id = fleet.rollout().id();
         assertThat(count(TargetStatus.IN_PROGRESS)).isEqualTo(AT_ONCE);

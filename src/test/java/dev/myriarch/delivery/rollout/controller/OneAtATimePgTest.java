@@ -62,7 +62,7 @@ final class OneAtATimePgTest {
     private final FleetInDatabase fleet = new FleetInDatabase(policy());
     private final RolloutRunner runner = fleet.replica();
     private final RolloutViewsPg views = new RolloutViewsPg(fleet.database());
-    private final RolloutId version = runner.nextId();
+    private final RolloutId version = runner.planning().nextId();
     private final Map<Integer, String> running = new HashMap<>();
     private final Map<Integer, String> versions = new HashMap<>();
     private final List<Integer> offline = new ArrayList<>();
@@ -257,7 +257,7 @@ final class OneAtATimePgTest {
         fleet.database().update("UPDATE agents SET capabilities = 65535", Jdbc.Binder.NONE);
         new FleetRestarts(fleet.fleetContext())
                 .restart(
-                        runner.nextId(),
+                        runner.planning().nextId(),
                         active(),
                         active().fleet("f").orElseThrow(),
                         "user:1",
@@ -291,7 +291,7 @@ final class OneAtATimePgTest {
                 .update(
                         "UPDATE agents SET remote_config_status = 'applied', remote_config_at = updated_at",
                         Jdbc.Binder.NONE);
-        runner.plan();
+        runner.configPlans().plan();
         RolloutId id = fleet.rollout().id();
         runner.tick();
         for (int agent = 0; agent < 2; agent++) {
@@ -338,7 +338,7 @@ final class OneAtATimePgTest {
     private RolloutId commit(String revision) {
         fleet.clock().advance(Duration.ofSeconds(1));
         fleet.activate(revision, "extensions: {zpages/%s: {}}\n".formatted(revision));
-        runner.plan();
+        runner.configPlans().plan();
         return fleet.rollouts().findLive("f", RolloutKind.CONFIG).orElseThrow().id();
     }
 
@@ -365,7 +365,8 @@ final class OneAtATimePgTest {
                         Optional.empty(),
                         Optional.empty(),
                         version);
-        assertThat(runner.write(RolloutPlanner.plan(view, now()), RolloutRunner.GITOPS)).isTrue();
+        assertThat(runner.planning().write(RolloutPlanner.plan(view, now()), RolloutRunner.GITOPS))
+                .isTrue();
     }
 
     private void rollBack(RolloutId id) {

@@ -52,7 +52,7 @@ class PlanCostPgTest {
                             _ -> List.of(),
                             _ -> {});
             assertThat(revisions.record(server.snapshot().current().orElseThrow())).isTrue();
-            server.replica(database).plan();
+            server.replica(database).configPlans().plan();
             return database.takeStatements();
         }
     }

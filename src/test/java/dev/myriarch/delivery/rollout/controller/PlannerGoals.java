@@ -10,6 +10,7 @@ public final class PlannerGoals {
 
     /** Empty for a deleted fleet. */
     public static Optional<FleetView.Goal> of(RolloutRunner runner, Snapshot active, String fleet) {
-        return active.fleet(fleet).map(declared -> runner.goal(active, declared));
+        return active.fleet(fleet)
+                .map(declared -> runner.planning().goals().goal(active, declared));
     }
 }

@@ -89,11 +89,11 @@ final class RolloutBenchmark {
         database.update("VACUUM (ANALYZE) agents, rollout_targets", Jdbc.Binder.NONE);
         WatchedDatabase watched = new WatchedDatabase(database);
         RolloutRunner runner = fleet.replica(watched);
-        measure(watched, "plan a rollout for all", runner::plan);
+        measure(watched, "plan a rollout for all", runner.configPlans()::plan);
         measure(watched, "begin it with 50 agents", runner::tick);
         runner.tick();
         measure(watched, "tick, nothing changed", runner::tick);
-        measure(watched, "plan, nothing changed", runner::plan);
+        measure(watched, "plan, nothing changed", runner.configPlans()::plan);
         FleetInDatabase.letApply(database, 50);
         measure(watched, "tick, 50 have reported", runner::tick);
         fleet.clock().advance(Duration.ofMinutes(1));

@@ -54,7 +54,7 @@ final class TwoRolloutsPgTest {
     private final WatchedDatabase watched = new WatchedDatabase(fleet.database());
     private final RolloutRunner runner = fleet.replica(watched);
     private final RolloutViewsPg views = new RolloutViewsPg(fleet.database());
-    private final RolloutId version = runner.nextId();
+    private final RolloutId version = runner.planning().nextId();
 
     @AfterEach
     void close() {
@@ -196,7 +196,7 @@ final class TwoRolloutsPgTest {
         runner.tick();
         assertThat(estimate(estimates, version).latestEnd()).isPresent();
 
-        runner.plan();
+        runner.configPlans().plan();
         runner.tick();
         Estimate waiting = estimate(estimates, version);
         assertThat(waiting.earliestEnd()).isPresent();
@@ -226,7 +226,7 @@ final class TwoRolloutsPgTest {
     private void race(Runnable first, String otherKind, Runnable second) throws Exception {
         planVersion(3, "webhook");
         runner.tick();
-        runner.plan();
+        runner.configPlans().plan();
         FutureTask<Boolean> result = new FutureTask<>(second, true);
         Thread rival = Thread.ofPlatform().unstarted(result);
         AtomicBoolean hasLooked = new AtomicBoolean();
@@ -263,14 +263,14 @@ final class TwoRolloutsPgTest {
 
     private void planBoth(int agents, String executor) {
         planVersion(agents, executor);
-        runner.plan();
+        runner.configPlans().plan();
     }
 
     private List<Effect.Update> updateTwoFirst(int agents, String executor) {
         planVersion(agents, executor);
         runner.tick();
         List<Effect.Update> updates = ask(2);
-        runner.plan();
+        runner.configPlans().plan();
         runner.tick();
         return updates;
     }
@@ -300,9 +300,10 @@ final class TwoRolloutsPgTest {
                         Optional.empty(),
                         version);
         assertThat(
-                        runner.write(
-                                RolloutPlanner.plan(view, FleetInDatabase.NOW),
-                                RolloutRunner.GITOPS))
+                        runner.planning()
+                                .write(
+                                        RolloutPlanner.plan(view, FleetInDatabase.NOW),
+                                        RolloutRunner.GITOPS))
                 .isTrue();
     }
 

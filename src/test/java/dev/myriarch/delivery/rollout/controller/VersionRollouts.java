@@ -44,8 +44,11 @@ final class VersionRollouts {
                         views.withOpenVersions("f", policy, Optional.empty()),
                         Optional.empty(),
                         Optional.empty(),
-                        runner.nextId());
-        assertThat(runner.write(RolloutPlanner.plan(view, FleetInDatabase.NOW), "gitops")).isTrue();
+                        runner.planning().nextId());
+        assertThat(
+                        runner.planning()
+                                .write(RolloutPlanner.plan(view, FleetInDatabase.NOW), "gitops"))
+                .isTrue();
         return view.nextId();
     }
 

@@ -55,7 +55,7 @@ final class WholeFleetPgTest {
     @Test
     void thePlannerLoadsLittleOfEachAgentAndNothingAfterAnAbort() {
         fill(2100);
-        runner.plan();
+        runner.configPlans().plan();
         assertThat(loads.take()).containsExactly(2000, 100);
         runner.tick();
         PolicySnapshot policy =
@@ -80,15 +80,17 @@ final class WholeFleetPgTest {
 
         act(fleet.rollout().id(), OperatorAction.ABORT);
         loads.take();
-        runner.plan();
+        runner.configPlans().plan();
         assertThat(loads.take()).isEmpty();
 
         // From here on PostgreSQL takes the next rollout for an empty one.
         execute("ANALYZE rollout_targets");
         execute("UPDATE agents SET assigned_config_hash = repeat('d', 64)");
-        runner.plan();
+        runner.configPlans().plan();
         assertThat(fleet.rollout().counts().total()).isEqualTo(2100);
-        assertThat(RowsRead.during(fleet.database(), each -> fleet.replica(each).plan()))
+        assertThat(
+                        RowsRead.during(
+                                fleet.database(), each -> fleet.replica(each).configPlans().plan()))
                 .as("a plan that finds nothing")
                 .isLessThan(2100 * 12);
         assertThat(
@@ -113,13 +115,13 @@ final class WholeFleetPgTest {
     @Test
     void offersOutsideOfRolloutsAreWrittenInPieces() {
         fill(501);
-        runner.plan();
+        runner.configPlans().plan();
         // The concurrency limit does not apply to a missed revert.
         execute(
                 "UPDATE rollout_targets SET status = 'skipped', reason = 'offline', from_ref = to_ref");
         runner.tick();
         WatchedDatabase watched = new WatchedDatabase(fleet.database());
-        fleet.replica(watched).plan();
+        fleet.replica(watched).configPlans().plan();
         assertThat(watched.takeStatements()).filteredOn("BEGIN"::equals).hasSize(2);
         assertThat(views.fleetsWithOpenConfigs()).isEmpty();
 
@@ -141,7 +143,8 @@ final class WholeFleetPgTest {
         for (OperatorAction action : List.of(OperatorAction.ABORT, OperatorAction.ROLLBACK)) {
             assertThat(views.view(id, request(action), CALM).orElseThrow().targets()).hasSize(550);
         }
-        assertThat(runner.live("f", RolloutKind.VERSION).orElseThrow().targets()).hasSize(550);
+        assertThat(runner.planning().live("f", RolloutKind.VERSION).orElseThrow().targets())
+                .hasSize(550);
         start(id, asked);
         runner.tick();
         assertThat(loads.take()).as("those that were started").containsExactly(500, 50);
@@ -249,7 +252,7 @@ final class WholeFleetPgTest {
 
     private RolloutId allFailed(int agents) {
         fill(agents);
-        runner.plan();
+        runner.configPlans().plan();
         execute("UPDATE rollout_targets SET status = 'failed', attempt = 1");
         runner.tick();
         loads.take();

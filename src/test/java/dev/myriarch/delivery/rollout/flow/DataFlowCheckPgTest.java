@@ -273,7 +273,7 @@ final class DataFlowCheckPgTest {
             off.commit("good", "");
             old.rates = change -> change.equals("bad") ? UNAUTHORIZED : Rates.HEALTHY;
             old.commit("bad", ON);
-            old.database.replica().plan();
+            old.database.replica().configPlans().plan();
             old.database
                     .database()
                     .update("UPDATE rollouts SET annotations = '{}'", Jdbc.Binder.NONE);
@@ -299,7 +299,7 @@ final class DataFlowCheckPgTest {
             AgentPopulation.fill(fleet.database(), agents);
             FleetInDatabase.letAllLack(fleet.database());
             RolloutRunner runner = fleet.replica();
-            runner.plan();
+            runner.configPlans().plan();
             runner.tick();
             RolloutId id = fleet.rollout().id();
             AnalysisRounds rounds = FleetInDatabase.analysis(fleet.database(), fleet.clock());

@@ -76,7 +76,7 @@ final class LargeAnalysisPgTest {
             counting = new RowCountingDatabase(database);
             runner = fleet.replica(counting);
             rounds = FleetInDatabase.analysis(counting, fleet.clock());
-            runner.plan();
+            runner.configPlans().plan();
         }
 
         void runUntilPassed(int targets) {

@@ -73,7 +73,7 @@ record Services(
                         new FleetRenderer(agents, revisions),
                         stores,
                         rollouts,
-                        new RequestedRollouts(runner, views, world::now),
+                        new RequestedRollouts(runner.planning(), views, world::now),
                         bus,
                         world::now),
                 stopped,
