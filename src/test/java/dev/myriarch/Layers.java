@@ -31,6 +31,7 @@ final class Layers {
                             "rollout",
                             "senders outage backlog graph expectation flow check . policy analysis decision engine plan marks controller io pg api"),
                     parts("promotion", "hotfix . upstream controller pg api"),
+                    parts("edit", ". yaml blueprint draft"),
                     parts("opamp", "throttle wire decision spi session ."),
                     parts(
                             "app",

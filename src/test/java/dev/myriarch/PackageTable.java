@@ -437,6 +437,12 @@ final class PackageTable {
                         "preview: limits concurrent rendering",
                         "redaction: no secrets in comparisons of configurations"),
                 core(
+                        "edit",
+                        "blueprint, blueprint.collector, blueprint.entry, blueprint.render: writes entries, and renders a draft",
+                        "catalogue: where an entry goes",
+                        "gitops.io, gitops.model, gitops.parse, gitops.schema, gitops.sync, gitops.validate: checks the edited files as the server does",
+                        "otlp: proposes steps for a record"),
+                core(
                         "pipeline",
                         "diff: finds moved components",
                         "agent, assignment: the agents that a blueprint is rendered for",
@@ -633,6 +639,7 @@ final class PackageTable {
                                 "audit: follows the chain through an export",
                                 "evidence: opens signed statements",
                                 "blueprint.entry, catalogue: the entries that add writes",
+                                "edit, edit.blueprint, edit.draft, edit.yaml: changes the files of a repository",
                                 "base: values",
                                 "domain: attribute views, and why a Bridge is locked",
                                 "template: texts of others that are no templates",

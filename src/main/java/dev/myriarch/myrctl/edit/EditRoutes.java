@@ -1,11 +1,11 @@
 package dev.myriarch.myrctl.edit;
 
+import dev.myriarch.delivery.edit.draft.Draft;
+import dev.myriarch.delivery.edit.draft.EditForms;
+import dev.myriarch.delivery.edit.draft.PageObject;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.edit.draft.Draft;
-import dev.myriarch.myrctl.edit.draft.EditForms;
-import dev.myriarch.myrctl.edit.draft.PageObject;
 import dev.myriarch.myrctl.edit.preview.PatternMatches;
 import dev.myriarch.myrctl.edit.preview.PipelineEffects;
 import dev.myriarch.myrctl.edit.preview.PodNames;

@@ -1,10 +1,10 @@
 package dev.myriarch.myrctl.edit;
 
+import dev.myriarch.delivery.edit.draft.Draft;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CommandException;
-import dev.myriarch.myrctl.edit.draft.Draft;
 import dev.myriarch.myrctl.edit.preview.DraftPreview;
 import dev.myriarch.myrctl.edit.preview.DraftPreviewer;
 import dev.myriarch.myrctl.edit.preview.PreviewSample;

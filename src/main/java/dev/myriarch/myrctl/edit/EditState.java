@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.edit;
 
+import dev.myriarch.delivery.edit.draft.ShownFields;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.edit.draft.ShownFields;
 import dev.myriarch.myrctl.edit.preview.DraftPreview;
 import dev.myriarch.myrctl.edit.preview.PipelineEffects;
 import dev.myriarch.myrctl.edit.preview.PreviewSample;

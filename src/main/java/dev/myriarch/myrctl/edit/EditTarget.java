@@ -1,5 +1,7 @@
 package dev.myriarch.myrctl.edit;
 
+import dev.myriarch.delivery.edit.draft.Draft;
+import dev.myriarch.delivery.edit.draft.FleetRendering;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.FleetMatcher;
 import dev.myriarch.fleet.gitops.model.SampleAgent;
@@ -9,8 +11,6 @@ import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ExportNames;
 import dev.myriarch.lib.base.pipelines.Pipelines;
-import dev.myriarch.myrctl.edit.draft.Draft;
-import dev.myriarch.myrctl.edit.draft.FleetRendering;
 import dev.myriarch.myrctl.edit.preview.TextSamples;
 import dev.myriarch.myrctl.pipeline.PipelineException;
 import dev.myriarch.platform.gen.view.ViewValues;

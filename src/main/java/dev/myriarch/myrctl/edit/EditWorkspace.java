@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.edit;
 
+import dev.myriarch.delivery.edit.draft.Draft;
 import dev.myriarch.fleet.gitops.io.DirectorySource;
 import dev.myriarch.fleet.gitops.io.RepositoryLimits;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -7,7 +8,6 @@ import dev.myriarch.fleet.gitops.sync.RepositorySource;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
-import dev.myriarch.myrctl.edit.draft.Draft;
 import dev.myriarch.myrctl.edit.save.DraftSaver;
 import dev.myriarch.myrctl.edit.save.ReviewSamples;
 import dev.myriarch.myrctl.edit.save.SavePlan;

@@ -1,5 +1,9 @@
 package dev.myriarch.myrctl.fix;
 
+import dev.myriarch.delivery.edit.yaml.Documents;
+import dev.myriarch.delivery.edit.yaml.YamlEditor;
+import dev.myriarch.delivery.edit.yaml.YamlLocation;
+import dev.myriarch.delivery.edit.yaml.YamlSite;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
@@ -7,7 +11,6 @@ import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.names.ExportNames;
 import dev.myriarch.myrctl.fix.BlueprintLayers.Written;
 import dev.myriarch.myrctl.fix.ComponentMentions.Mention;
-import dev.myriarch.myrctl.fix.ComponentMentions.Site;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,7 +38,7 @@ public final class BatchMigration {
     private final BlueprintTree tree;
     private final BlueprintLayers layers;
     private final Map<String, YamlEditor> editors = new TreeMap<>();
-    private final Set<Site> removed = new HashSet<>();
+    private final Set<YamlSite> removed = new HashSet<>();
     private final List<String> notes = new ArrayList<>();
 
     /**

@@ -1,6 +1,6 @@
 package dev.myriarch.myrctl.fix;
 
-import dev.myriarch.myrctl.fix.ComponentMentions.Site;
+import dev.myriarch.delivery.edit.yaml.YamlSite;
 
 /** Why the batch processors of a blueprint stay. The message names the file. */
 public final class BatchRefusal extends RuntimeException {
@@ -8,7 +8,7 @@ public final class BatchRefusal extends RuntimeException {
         super(message);
     }
 
-    BatchRefusal(Site site, String reason) {
+    BatchRefusal(YamlSite site, String reason) {
         this("%s (%s)".formatted(reason, site));
     }
 }

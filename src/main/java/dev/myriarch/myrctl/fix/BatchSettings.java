@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.fix;
 
+import dev.myriarch.delivery.edit.yaml.YamlLocation;
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;

@@ -1,5 +1,7 @@
 package dev.myriarch.myrctl.fix;
 
+import dev.myriarch.delivery.edit.yaml.Documents;
+import dev.myriarch.delivery.edit.yaml.YamlLocation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,6 +3,8 @@ package dev.myriarch.myrctl.fix;
 import dev.myriarch.delivery.catalogue.Addition;
 import dev.myriarch.delivery.catalogue.AdditionPlanner;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
+import dev.myriarch.delivery.edit.blueprint.FragmentLines;
+import dev.myriarch.delivery.edit.yaml.Documents;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;

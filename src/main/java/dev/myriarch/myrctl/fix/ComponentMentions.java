@@ -1,15 +1,18 @@
 package dev.myriarch.myrctl.fix;
 
+import dev.myriarch.delivery.edit.yaml.Documents;
+import dev.myriarch.delivery.edit.yaml.Documents.Document;
+import dev.myriarch.delivery.edit.yaml.SourceFile;
+import dev.myriarch.delivery.edit.yaml.YamlLocation;
+import dev.myriarch.delivery.edit.yaml.YamlSite;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.lib.yaml.Position;
 import dev.myriarch.lib.yaml.YamlNode;
 import dev.myriarch.lib.yaml.YamlNode.MappingNode;
 import dev.myriarch.lib.yaml.YamlNode.ScalarNode;
 import dev.myriarch.lib.yaml.YamlNode.SequenceNode;
 import dev.myriarch.myrctl.fix.ComponentRenaming.StoredQueue;
-import dev.myriarch.myrctl.fix.Documents.Document;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -35,24 +38,16 @@ final class ComponentMentions {
     private final ParameterSources parameters;
     private final List<Mention> mentions = new ArrayList<>();
     private final List<Obstacle> obstacles = new ArrayList<>();
-    private final Set<Site> otherUses = new HashSet<>();
+    private final Set<YamlSite> otherUses = new HashSet<>();
     private final Set<StoredQueue> storedQueues = new LinkedHashSet<>();
-
-    /** A scalar in a file. Through a parameter or a YAML alias, it can have several uses. */
-    record Site(String file, Position position) {
-        @Override
-        public String toString() {
-            return file + ":" + position.line();
-        }
-    }
 
     /**
      * @param blueprint whose configuration the text is part of
      * @param template false in parameter values, which are not evaluated
      */
     record Scope(String blueprint, SourceFile file, boolean template) {
-        Site site(YamlNode node) {
-            return new Site(file.path(), node.position());
+        YamlSite site(YamlNode node) {
+            return new YamlSite(file.path(), node.position());
         }
     }
 
@@ -60,7 +55,7 @@ final class ComponentMentions {
      * @param offset of the ID in the scalar
      */
     record Mention(Scope scope, ScalarNode scalar, int offset, ComponentKind kind, String id) {
-        Site site() {
+        YamlSite site() {
             return scope.site(scalar);
         }
 
@@ -104,7 +99,7 @@ final class ComponentMentions {
         return storedQueues;
     }
 
-    boolean hasOtherUse(Site site) {
+    boolean hasOtherUse(YamlSite site) {
         return otherUses.contains(site);
     }
 

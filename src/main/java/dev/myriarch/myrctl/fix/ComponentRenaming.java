@@ -1,5 +1,8 @@
 package dev.myriarch.myrctl.fix;
 
+import dev.myriarch.delivery.edit.yaml.Documents;
+import dev.myriarch.delivery.edit.yaml.SourceFile;
+import dev.myriarch.delivery.edit.yaml.YamlSite;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases.Alias;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
@@ -7,7 +10,6 @@ import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.myrctl.fix.ComponentMentions.Mention;
 import dev.myriarch.myrctl.fix.ComponentMentions.Obstacle;
-import dev.myriarch.myrctl.fix.ComponentMentions.Site;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -85,7 +87,7 @@ public final class ComponentRenaming {
         renaming.refuseSharedScalars();
         renaming.renames.keySet().removeAll(renaming.refused.keySet());
         List<Rename> done = List.copyOf(renaming.renames.keySet());
-        Set<Site> references =
+        Set<YamlSite> references =
                 renaming.found.mentions().stream().map(Mention::site).collect(Collectors.toSet());
         return new Result(
                 renaming.edit(),
@@ -169,7 +171,7 @@ public final class ComponentRenaming {
                 : Optional.empty();
     }
 
-    private static String shared(Site site) {
+    private static String shared(YamlSite site) {
         return "the value in %s also has another use, through a parameter or a YAML alias; rename it by hand"
                 .formatted(site);
     }

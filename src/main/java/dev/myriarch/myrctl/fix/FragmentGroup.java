@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.fix;
 
+import dev.myriarch.delivery.edit.yaml.Documents;
 import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.blueprint.Fragment;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;

@@ -1,12 +1,14 @@
 package dev.myriarch.myrctl.fix;
 
+import dev.myriarch.delivery.edit.yaml.Documents;
+import dev.myriarch.delivery.edit.yaml.Documents.Document;
+import dev.myriarch.delivery.edit.yaml.SourceFile;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Inventory;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.yaml.YamlNode;
 import dev.myriarch.myrctl.fix.ComponentMentions.Scope;
-import dev.myriarch.myrctl.fix.Documents.Document;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

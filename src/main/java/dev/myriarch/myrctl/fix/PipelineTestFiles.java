@@ -1,5 +1,7 @@
 package dev.myriarch.myrctl.fix;
 
+import dev.myriarch.delivery.edit.yaml.Documents;
+import dev.myriarch.delivery.edit.yaml.SourceFile;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.FleetMatcher;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;

@@ -1,7 +1,9 @@
 package dev.myriarch.myrctl.fix;
 
+import dev.myriarch.delivery.edit.yaml.Documents;
+import dev.myriarch.delivery.edit.yaml.Documents.Document;
+import dev.myriarch.delivery.edit.yaml.YamlLocation;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.fix.Documents.Document;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,12 +1,14 @@
 package dev.myriarch.myrctl.fix;
 
+import dev.myriarch.delivery.edit.yaml.Documents;
+import dev.myriarch.delivery.edit.yaml.YamlLocation;
+import dev.myriarch.delivery.edit.yaml.YamlSite;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.yaml.YamlNode.ScalarNode;
-import dev.myriarch.myrctl.fix.ComponentMentions.Site;
 import dev.myriarch.myrctl.fix.ComponentRenaming.Rename;
 import java.util.Collection;
 import java.util.Comparator;
@@ -49,7 +51,10 @@ public final class RemainingMentions {
      * @param references the scalars that are known to be IDs, which are renamed or reported as kept
      */
     static List<Found> ofRenames(
-            Snapshot snapshot, Documents documents, List<Rename> renames, Set<Site> references) {
+            Snapshot snapshot,
+            Documents documents,
+            List<Rename> renames,
+            Set<YamlSite> references) {
         Map<String, List<Rename>> byType =
                 renames.stream().collect(Collectors.groupingBy(each -> each.alias().oldName()));
         return search(
@@ -58,7 +63,8 @@ public final class RemainingMentions {
                 location ->
                         location.node() instanceof ScalarNode scalar
                                         && !references.contains(
-                                                new Site(location.file().path(), scalar.position()))
+                                                new YamlSite(
+                                                        location.file().path(), scalar.position()))
                                 ? inText(location, byType)
                                 : nestedReceivers(location));
     }

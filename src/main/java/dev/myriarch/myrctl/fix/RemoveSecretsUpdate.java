@@ -1,5 +1,9 @@
 package dev.myriarch.myrctl.fix;
 
+import dev.myriarch.delivery.edit.yaml.Documents;
+import dev.myriarch.delivery.edit.yaml.Documents.Document;
+import dev.myriarch.delivery.edit.yaml.YamlEditor;
+import dev.myriarch.delivery.edit.yaml.YamlLocation;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
@@ -14,7 +18,6 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.MaskNames;
 import dev.myriarch.lib.yaml.format.FormatException;
 import dev.myriarch.lib.yaml.format.YamlListAppender;
-import dev.myriarch.myrctl.fix.Documents.Document;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

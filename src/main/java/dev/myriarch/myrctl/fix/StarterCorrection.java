@@ -1,11 +1,16 @@
 package dev.myriarch.myrctl.fix;
 
+import dev.myriarch.delivery.edit.blueprint.FragmentLines;
+import dev.myriarch.delivery.edit.yaml.Documents;
+import dev.myriarch.delivery.edit.yaml.Documents.Document;
+import dev.myriarch.delivery.edit.yaml.SourceFile;
+import dev.myriarch.delivery.edit.yaml.YamlEditor;
+import dev.myriarch.delivery.edit.yaml.YamlLocation;
 import dev.myriarch.fleet.gitops.model.ObjectMeta;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.format.FormatException;
 import dev.myriarch.lib.yaml.format.YamlListAppender;
-import dev.myriarch.myrctl.fix.Documents.Document;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -6,6 +6,7 @@ import dev.myriarch.delivery.catalogue.CatalogueBodies;
 import dev.myriarch.delivery.catalogue.ChartValues;
 import dev.myriarch.delivery.catalogue.FieldNotes;
 import dev.myriarch.delivery.catalogue.PlannedAddition;
+import dev.myriarch.delivery.edit.blueprint.BlueprintFileEdit;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
 import dev.myriarch.fleet.blueprint.BlueprintParameter;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;

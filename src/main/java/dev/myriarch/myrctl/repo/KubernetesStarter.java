@@ -5,6 +5,7 @@ import dev.myriarch.delivery.catalogue.AdditionPlanner;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.ChartCommand;
 import dev.myriarch.delivery.catalogue.ChartValues;
+import dev.myriarch.delivery.edit.blueprint.BlueprintFileEdit;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.ChartMode;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;

@@ -1,20 +1,16 @@
 package dev.myriarch.myrctl.repo;
 
+import dev.myriarch.delivery.edit.AuthorValidation;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.Issues;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.fleet.gitops.model.TimeBudget;
 import dev.myriarch.fleet.gitops.sync.RepositorySource;
 import dev.myriarch.fleet.gitops.validate.SnapshotValidator;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.report.Report;
-import dev.myriarch.platform.domain.IssueCode;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,18 +23,6 @@ import java.util.function.ToIntFunction;
  * @param folder as reports name it
  */
 public record Repository(String folder, String revision, SnapshotValidator.Result result) {
-    /**
-     * Ends a check that would keep a build host busy for ever; honest repositories take seconds.
-     */
-    private static final Duration BUDGET = Duration.ofMinutes(5);
-
-    /**
-     * No collector starts with these. They are warnings on the server, which has accepted them
-     * before.
-     */
-    private static final Set<String> FATAL =
-            Set.of(IssueCode.EXTENSION_NOT_STARTED.text(), IssueCode.ROUTE_WITHOUT_PIPELINE.text());
-
     /**
      * @param components what the collectors of samples contain that do not say so themselves
      * @throws CommandException when the folder cannot be read
@@ -54,20 +38,8 @@ public record Repository(String folder, String revision, SnapshotValidator.Resul
             String shown,
             RepositorySource.Fetch.Content content,
             Optional<ComponentSet> components) {
-        InstantSource clock = InstantSource.system();
         return new Repository(
-                shown,
-                content.revision(),
-                SnapshotValidator.validate(
-                        content.revision(),
-                        content.files(),
-                        content.issues(),
-                        until(clock, clock.instant().plus(BUDGET)),
-                        components));
-    }
-
-    private static TimeBudget until(InstantSource clock, Instant deadline) {
-        return () -> clock.instant().isAfter(deadline);
+                shown, content.revision(), AuthorValidation.validate(content, components));
     }
 
     List<Issue> issues() {
@@ -97,15 +69,9 @@ public record Repository(String folder, String revision, SnapshotValidator.Resul
                         result.snapshot(),
                         result.soundPart(),
                         result.objects(),
-                        result.issues().stream().map(Repository::judged).toList(),
+                        AuthorValidation.judge(result.issues()),
                         result.coverage());
         return new Report(source, strict, judged.issues(), ReportCases.of(source, judged, strict));
-    }
-
-    private static Issue judged(Issue issue) {
-        return FATAL.contains(issue.code()) && !issue.isDerived()
-                ? issue.with(Issue.Severity.ERROR)
-                : issue;
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.myriarch.myrctl.repo;
 
+import dev.myriarch.delivery.edit.blueprint.StepFileEdit;
+import dev.myriarch.delivery.edit.yaml.SourceFile;
 import dev.myriarch.delivery.rollout.expectation.ChangeDraft;
 import dev.myriarch.fleet.blueprint.Step;
 import dev.myriarch.fleet.blueprint.entry.StepEntries;
@@ -29,9 +31,7 @@ import dev.myriarch.myrctl.fix.PipelineTestFiles;
 import dev.myriarch.myrctl.fix.RemainingMentions;
 import dev.myriarch.myrctl.fix.RemoveSecretsUpdate;
 import dev.myriarch.myrctl.fix.RenderingPair;
-import dev.myriarch.myrctl.fix.SourceFile;
 import dev.myriarch.myrctl.fix.StarterCorrection;
-import dev.myriarch.myrctl.fix.StepFileEdit;
 import dev.myriarch.myrctl.pipeline.PipelineCaseFiles;
 import dev.myriarch.myrctl.pipeline.SampleDirectories;
 import java.nio.file.Files;

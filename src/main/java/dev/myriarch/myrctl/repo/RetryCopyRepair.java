@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.repo;
 
 import dev.myriarch.delivery.catalogue.RetryCopyFragment;
+import dev.myriarch.delivery.edit.blueprint.BlueprintFileEdit;
 import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.Issue;

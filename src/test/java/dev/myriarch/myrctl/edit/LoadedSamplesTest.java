@@ -3,7 +3,7 @@ package dev.myriarch.myrctl.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.myriarch.myrctl.edit.draft.DraftFixture;
+import dev.myriarch.delivery.edit.draft.DraftFixture;
 import dev.myriarch.myrctl.edit.preview.PreviewSample;
 import dev.myriarch.myrctl.edit.preview.TextSamples;
 import java.util.Optional;

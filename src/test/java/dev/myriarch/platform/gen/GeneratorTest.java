@@ -188,8 +188,7 @@ final class GeneratorTest {
                 Files.writeString(
                         output.resolve("Caller.java"),
                         """
-                        import dev.myriarch.platform.gen.RowDto;
-                        import java.util.Optional;
+                                                import java.util.Optional;
 
                         public class Caller {
                             public static RowDto build() {

@@ -1,12 +1,12 @@
 package dev.myriarch.myrctl.edit.preview;
 
+import dev.myriarch.delivery.edit.draft.Draft;
+import dev.myriarch.delivery.edit.draft.FleetRendering;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.collector.CollectorProgram;
 import dev.myriarch.myrctl.collector.CollectorSource;
 import dev.myriarch.myrctl.collector.ParallelRuns;
-import dev.myriarch.myrctl.edit.draft.Draft;
-import dev.myriarch.myrctl.edit.draft.FleetRendering;
 import dev.myriarch.myrctl.edit.save.SampleRuns;
 import dev.myriarch.myrctl.pipeline.PipelineException;
 import dev.myriarch.myrctl.pipeline.Replay;

@@ -1,10 +1,10 @@
 package dev.myriarch.myrctl.edit.preview;
 
+import dev.myriarch.delivery.edit.draft.FleetRendering;
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.collector.CollectorProgram;
-import dev.myriarch.myrctl.edit.draft.FleetRendering;
 import dev.myriarch.myrctl.edit.save.SampleFindings;
 import dev.myriarch.myrctl.edit.save.SampleRuns;
 import dev.myriarch.myrctl.pipeline.FleetTraffic;

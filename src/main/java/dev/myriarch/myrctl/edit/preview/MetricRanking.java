@@ -1,8 +1,8 @@
 package dev.myriarch.myrctl.edit.preview;
 
+import dev.myriarch.delivery.edit.draft.PageObject;
+import dev.myriarch.delivery.edit.draft.RecordActions;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.edit.draft.PageObject;
-import dev.myriarch.myrctl.edit.draft.RecordActions;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.myriarch.myrctl.edit.preview;
 
+import dev.myriarch.delivery.edit.draft.PageObject;
 import dev.myriarch.fleet.blueprint.TextPattern;
 import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.otlp.OtlpRecords;
-import dev.myriarch.myrctl.edit.draft.PageObject;
 import dev.myriarch.myrctl.pipeline.ReplayRecord;
 import java.util.ArrayList;
 import java.util.List;

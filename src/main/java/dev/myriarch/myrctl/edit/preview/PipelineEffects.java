@@ -1,10 +1,10 @@
 package dev.myriarch.myrctl.edit.preview;
 
+import dev.myriarch.delivery.edit.draft.PipelineItem;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.pipelines.Pipelines;
 import dev.myriarch.lib.otlp.OtlpRecords;
 import dev.myriarch.lib.otlp.OtlpSignal;
-import dev.myriarch.myrctl.edit.draft.PipelineItem;
 import dev.myriarch.myrctl.pipeline.PipelineException;
 import dev.myriarch.myrctl.pipeline.RecordChange;
 import dev.myriarch.myrctl.pipeline.RecordPairing;

@@ -1,8 +1,8 @@
 package dev.myriarch.myrctl.edit.preview;
 
+import dev.myriarch.delivery.edit.draft.PageObject;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.edit.draft.PageObject;
 import dev.myriarch.myrctl.edit.search.MaskOffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

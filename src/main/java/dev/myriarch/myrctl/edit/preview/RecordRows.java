@@ -1,11 +1,11 @@
 package dev.myriarch.myrctl.edit.preview;
 
+import dev.myriarch.delivery.edit.draft.PageObject;
+import dev.myriarch.delivery.edit.draft.RecordActions;
 import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.otlp.OtlpRecords;
-import dev.myriarch.myrctl.edit.draft.PageObject;
-import dev.myriarch.myrctl.edit.draft.RecordActions;
 import dev.myriarch.myrctl.pipeline.RecordChange;
 import dev.myriarch.myrctl.pipeline.ReplayRecord;
 import java.util.ArrayList;

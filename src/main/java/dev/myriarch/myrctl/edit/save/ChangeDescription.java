@@ -1,8 +1,8 @@
 package dev.myriarch.myrctl.edit.save;
 
+import dev.myriarch.delivery.edit.draft.PageObject;
 import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.edit.draft.PageObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;

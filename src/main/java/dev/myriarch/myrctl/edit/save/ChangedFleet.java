@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.edit.save;
 
+import dev.myriarch.delivery.edit.draft.FleetRendering;
 import dev.myriarch.delivery.rollout.graph.MaskingChange;
 import dev.myriarch.delivery.rollout.graph.MaskingDiff;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
@@ -8,7 +9,6 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Inventory;
 import dev.myriarch.fleet.gitops.model.RepositoryObject;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.myrctl.edit.draft.FleetRendering;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

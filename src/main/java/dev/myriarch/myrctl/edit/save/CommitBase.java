@@ -1,11 +1,11 @@
 package dev.myriarch.myrctl.edit.save;
 
+import dev.myriarch.delivery.edit.draft.FleetRendering;
+import dev.myriarch.delivery.edit.draft.TeamDirectory;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.SamplePaths;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.RepositorySource.Fetch.Content;
-import dev.myriarch.myrctl.edit.draft.FleetRendering;
-import dev.myriarch.myrctl.edit.draft.TeamDirectory;
 import dev.myriarch.myrctl.repo.Repository;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.myriarch.myrctl.edit.save;
 
+import dev.myriarch.delivery.edit.draft.EditRejectedException;
+import dev.myriarch.delivery.edit.draft.PageObject;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.edit.draft.EditRejectedException;
-import dev.myriarch.myrctl.edit.draft.PageObject;
 import dev.myriarch.myrctl.repo.RepositoryFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;

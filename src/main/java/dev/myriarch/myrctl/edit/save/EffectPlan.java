@@ -1,5 +1,10 @@
 package dev.myriarch.myrctl.edit.save;
 
+import dev.myriarch.delivery.edit.draft.EditRejectedException;
+import dev.myriarch.delivery.edit.draft.EditScope;
+import dev.myriarch.delivery.edit.draft.FleetRendering;
+import dev.myriarch.delivery.edit.draft.PageObject;
+import dev.myriarch.delivery.edit.draft.TeamDirectory;
 import dev.myriarch.delivery.rollout.expectation.ChangeDraft;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner.Subject;
@@ -13,11 +18,6 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.declare.EffectNotes;
 import dev.myriarch.myrctl.declare.MeasuredEffect;
-import dev.myriarch.myrctl.edit.draft.EditRejectedException;
-import dev.myriarch.myrctl.edit.draft.EditScope;
-import dev.myriarch.myrctl.edit.draft.FleetRendering;
-import dev.myriarch.myrctl.edit.draft.PageObject;
-import dev.myriarch.myrctl.edit.draft.TeamDirectory;
 import dev.myriarch.myrctl.pipeline.PipelineException;
 import dev.myriarch.myrctl.pipeline.Replay;
 import dev.myriarch.myrctl.pipeline.SampleDrops;

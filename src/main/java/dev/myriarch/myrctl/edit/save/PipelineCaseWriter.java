@@ -1,12 +1,12 @@
 package dev.myriarch.myrctl.edit.save;
 
+import dev.myriarch.delivery.edit.draft.EditRejectedException;
+import dev.myriarch.delivery.edit.draft.FleetRendering;
+import dev.myriarch.delivery.edit.draft.PageObject;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.lib.yaml.CanonicalYaml;
-import dev.myriarch.myrctl.edit.draft.EditRejectedException;
-import dev.myriarch.myrctl.edit.draft.FleetRendering;
-import dev.myriarch.myrctl.edit.draft.PageObject;
 import dev.myriarch.myrctl.pipeline.Expectation;
 import dev.myriarch.myrctl.pipeline.MaskedValues;
 import dev.myriarch.myrctl.pipeline.OtlpRedaction;

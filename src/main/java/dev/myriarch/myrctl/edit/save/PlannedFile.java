@@ -1,9 +1,9 @@
 package dev.myriarch.myrctl.edit.save;
 
+import dev.myriarch.delivery.edit.draft.PageObject;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.diff.LineDiff;
-import dev.myriarch.myrctl.edit.draft.PageObject;
 import dev.myriarch.myrctl.repo.RepositoryFiles;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package dev.myriarch.myrctl.edit.save;
 
+import dev.myriarch.delivery.edit.draft.PageObject;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
-import dev.myriarch.myrctl.edit.draft.PageObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,10 @@
 package dev.myriarch.myrctl.edit.save;
 
+import dev.myriarch.delivery.edit.draft.Draft;
+import dev.myriarch.delivery.edit.draft.EditRejectedException;
+import dev.myriarch.delivery.edit.draft.FleetRendering;
+import dev.myriarch.delivery.edit.draft.PageObject;
+import dev.myriarch.delivery.edit.draft.TeamDirectory;
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.SamplePaths;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -9,11 +14,6 @@ import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
-import dev.myriarch.myrctl.edit.draft.Draft;
-import dev.myriarch.myrctl.edit.draft.EditRejectedException;
-import dev.myriarch.myrctl.edit.draft.FleetRendering;
-import dev.myriarch.myrctl.edit.draft.PageObject;
-import dev.myriarch.myrctl.edit.draft.TeamDirectory;
 import dev.myriarch.myrctl.pipeline.PipelineCaseFiles;
 import dev.myriarch.myrctl.pipeline.PipelineException;
 import dev.myriarch.myrctl.pipeline.SampleDrops;

@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.edit.save;
 
+import dev.myriarch.delivery.edit.draft.EditRejectedException;
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.fleet.gitops.io.GitException;
 import dev.myriarch.fleet.gitops.io.GitProcess;
@@ -7,7 +8,6 @@ import dev.myriarch.fleet.gitops.io.GitRevisions;
 import dev.myriarch.fleet.gitops.io.RepositoryLimits;
 import dev.myriarch.fleet.gitops.sync.RepositorySource.Fetch.Content;
 import dev.myriarch.lib.base.output.ShellWords;
-import dev.myriarch.myrctl.edit.draft.EditRejectedException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

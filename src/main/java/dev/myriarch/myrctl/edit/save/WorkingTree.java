@@ -1,10 +1,10 @@
 package dev.myriarch.myrctl.edit.save;
 
+import dev.myriarch.delivery.edit.draft.EditRejectedException;
 import dev.myriarch.fleet.gitops.io.RepositoryLimits;
 import dev.myriarch.lib.files.AtomicFile;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FileErrors;
-import dev.myriarch.myrctl.edit.draft.EditRejectedException;
 import dev.myriarch.myrctl.repo.RepositoryFiles;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.PlannedAddition;
+import dev.myriarch.delivery.edit.blueprint.StepFileEdit;
+import dev.myriarch.delivery.edit.yaml.SourceFile;
 import dev.myriarch.fleet.blueprint.Chain;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Step;
@@ -17,8 +19,6 @@ import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.template.Template;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
-import dev.myriarch.myrctl.fix.SourceFile;
-import dev.myriarch.myrctl.fix.StepFileEdit;
 import dev.myriarch.platform.domain.IssueCode;
 import dev.myriarch.testing.GoldenFiles;
 import dev.myriarch.testing.Seeds;

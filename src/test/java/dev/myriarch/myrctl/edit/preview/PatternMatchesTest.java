@@ -2,9 +2,9 @@ package dev.myriarch.myrctl.edit.preview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.edit.draft.DraftFixture;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
-import dev.myriarch.myrctl.edit.draft.DraftFixture;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,14 +1,14 @@
 package dev.myriarch.myrctl.edit.save;
 
-import static dev.myriarch.myrctl.edit.draft.DraftFixture.BLUEPRINT;
-import static dev.myriarch.myrctl.edit.draft.DraftFixture.FLEET;
+import static dev.myriarch.delivery.edit.draft.DraftFixture.BLUEPRINT;
+import static dev.myriarch.delivery.edit.draft.DraftFixture.FLEET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.myriarch.delivery.edit.draft.DraftFixture;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.CommandRun;
-import dev.myriarch.myrctl.edit.draft.DraftFixture;
 import dev.myriarch.testing.GitRepository;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,12 +3,12 @@ package dev.myriarch.myrctl.edit.save;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.myriarch.delivery.edit.draft.DraftFixture;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.myrctl.collector.CollectorProgram;
-import dev.myriarch.myrctl.edit.draft.DraftFixture;
 import dev.myriarch.myrctl.pipeline.IsolationRules;
 import dev.myriarch.myrctl.pipeline.MaskFindings;
 import dev.myriarch.myrctl.pipeline.MaskedValues;

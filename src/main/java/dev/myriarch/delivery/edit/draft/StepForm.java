@@ -1,0 +1,63 @@
+package dev.myriarch.delivery.edit.draft;
+
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.ParameterSyntax;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * An entry of the catalogue with the values of its form, the same before and after saving.
+ *
+ * @param values as typed; the other parameters have their defaults
+ */
+record StepForm(CatalogueEntry entry, Map<String, String> values) {
+    /** The parameters that name what an entry acts on. */
+    private static final Set<String> SUBJECTS =
+            Set.of("field", "find", "fields", "names", "labels", "metric");
+
+    /** Such as "Mask a field (user.email)". */
+    String title() {
+        String subjects =
+                entry.parameters().stream()
+                        .filter(each -> SUBJECTS.contains(each.name()))
+                        .map(this::value)
+                        .filter(each -> !each.isEmpty() && !each.equals("."))
+                        .collect(Collectors.joining("; "));
+        return entry.description().title() + (subjects.isEmpty() ? "" : " (" + subjects + ")");
+    }
+
+    /**
+     * The title with the other values, except for the settings of a source or destination, which
+     * can hold credentials.
+     */
+    String detail() {
+        String others =
+                entry.parameters().stream()
+                        .filter(each ->
+                                !SUBJECTS.contains(each.name()) && !each.name().equals("enabled"))
+                        .filter(each ->
+                                entry.category() == CatalogueEntry.Category.PROCESSING
+                                        || each.syntax() != ParameterSyntax.SETTING)
+                        .filter(each -> !value(each).isEmpty())
+                        .map(each -> each.name() + " " + value(each))
+                        .collect(Collectors.joining("; "));
+        return title() + (others.isEmpty() ? "" : ": " + others);
+    }
+
+    List<String> losses() {
+        return entry.description().loses();
+    }
+
+    StepForm with(Map<String, String> changed) {
+        Map<String, String> all = new TreeMap<>(values);
+        all.putAll(changed);
+        return new StepForm(entry, all);
+    }
+
+    private String value(CatalogueEntry.Parameter parameter) {
+        return values.getOrDefault(parameter.name(), EditForms.text(parameter.value()));
+    }
+}
