@@ -364,7 +364,7 @@ public final class FleetRenderer {
                                         && later.hash().equals(failed.hash())));
     }
 
-    private RenderResult renderAs(String name, FleetSource source, Agent agent) {
+    RenderResult renderAs(String name, FleetSource source, Agent agent) {
         return source.revision()
                 .renderAs(name, source.fleet(), source.context(agent, components.of(agent)));
     }

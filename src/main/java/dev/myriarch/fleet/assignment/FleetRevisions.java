@@ -285,6 +285,11 @@ public record FleetRevisions(
                 .toList();
     }
 
+    /** Whether the fleet has this name, or has inherited revisions from a fleet with it. */
+    public boolean wasNamed(String name) {
+        return fleet.equals(name) || last(each -> each.declaredAs().equals(name)).isPresent();
+    }
+
     /** The fleet's name in a revision that it has run. */
     public String nameIn(String revision) {
         return last(each -> each.ran(revision)).map(Entry::declaredAs).orElse(fleet);

@@ -48,6 +48,8 @@ public interface RevisionStore {
      */
     List<Pin> pinsEndedByGit();
 
+    ChangeHoldStore holds();
+
     boolean isRolledBack(UUID rollout);
 
     /**

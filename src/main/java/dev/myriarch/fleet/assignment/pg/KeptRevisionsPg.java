@@ -38,8 +38,9 @@ final class KeptRevisionsPg {
               AND revision NOT IN (SELECT unnest(kept) FROM fleet_promotions)
               AND revision NOT IN (SELECT revision FROM fleet_histories)
               AND NOT EXISTS (SELECT FROM fleet_pins p WHERE k.revision IN (p.revision, p.reverted_revision, p.checked_revision) AND %s)
+              AND revision NOT IN (%s)
             """
-                    .formatted(FleetRevisionsPg.IS_OPEN);
+                    .formatted(FleetRevisionsPg.IS_OPEN, ChangeHoldsPg.REVISIONS);
 
     private static final String DELETE_FILES =
             """

@@ -1,6 +1,7 @@
 package dev.myriarch.fleet.assignment.pg;
 
 import dev.myriarch.fleet.agent.pg.RestoredOfferSql;
+import dev.myriarch.fleet.assignment.ChangeHoldStore;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RevisionStore;
@@ -207,6 +208,11 @@ public final class RevisionStorePg implements RevisionStore {
     @Override
     public List<Pin> pinsEndedByGit() {
         return FleetRevisionsPg.pinsEndedByGit(database);
+    }
+
+    @Override
+    public ChangeHoldStore holds() {
+        return new ChangeHoldsPg(database);
     }
 
     @Override

@@ -32,13 +32,15 @@ final class RetentionSql {
      * Waves, targets and events go with their rollout. A stopped rollout stays while its targets
      * keep its change from being rolled out again. So does a fleet's newest rollout of each host
      * package, and the last one that succeeded with that version: they say whether new hosts get
-     * it. A rollout with an open failure has the baselines that can end it.
+     * it. A rollout with an open failure has the baselines that can end it, and one with an open
+     * hold has the hosts and configurations of that change.
      */
     private static final String FINISHED_ROLLOUTS =
             """
             DELETE FROM rollouts WHERE id IN (
               SELECT id FROM rollouts WHERE finished_at < ?
                 AND id NOT IN (SELECT rollout_id FROM fleet_marks WHERE ended_at IS NULL)
+                AND id NOT IN (SELECT rollout_id FROM change_holds WHERE released_at IS NULL AND rollout_id IS NOT NULL)
                 AND id NOT IN (SELECT stopped_rollout FROM fleet_baselines WHERE stopped_rollout IS NOT NULL)
                 AND id NOT IN (SELECT rollout_id FROM (SELECT DISTINCT ON (fleet) rollout_id, state FROM fleet_revisions
                   WHERE state IN ('good', 'stopped') AND rollout_id IS NOT NULL ORDER BY fleet, position DESC) latest WHERE state = 'stopped')

@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.fleet.assignment.ChangeHoldStore;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RevisionCache;
@@ -15,6 +16,7 @@ import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.platform.audit.AuditEvent;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
+import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
@@ -118,6 +120,22 @@ final class SimulatedRevisions implements RevisionStore {
         Map<String, FleetRevisions> all = new TreeMap<>(fleets);
         pins().forEach((fleet, pin) -> all.put(fleet, of(fleet).withPin(Optional.of(pin))));
         return new State(world.git().head().revision(), world.git().head().at(), all);
+    }
+
+    /** The model has no timeline, and thus no holds. The week simulation checks them. */
+    @Override
+    public ChangeHoldStore holds() {
+        return (ChangeHoldStore)
+                Proxy.newProxyInstance(
+                        getClass().getClassLoader(),
+                        new Class<?>[] {ChangeHoldStore.class},
+                        (_, method, _) ->
+                                switch (method.getName()) {
+                                    case "open", "all" -> List.of();
+                                    default ->
+                                            throw new UnsupportedOperationException(
+                                                    "the simulation stores no hold");
+                                });
     }
 
     @Override
