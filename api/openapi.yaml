@@ -5808,6 +5808,27 @@ components:
           type: array
           description: "What the other fields do not cover, the server's warnings first; show it before them. It does not affect `upToDate` or `well`. Absent if there is none"
           items: {$ref: "#/components/schemas/StatusWarning"}
+        holds:
+          type: array
+          description: The fleet's stopped changes that Git still has, the oldest first; absent if there is none, and for an agent
+          items: {$ref: "#/components/schemas/Hold"}
+    Hold:
+      type: object
+      description: A stopped change. No rollout brings it to a host that does not run it, until a resume, retry or unpin releases the hold
+      required: [id, kind, text, stoppedAt, commits, hosts, hostCount, settings]
+      properties:
+        id: {type: string, format: uuid}
+        kind:
+          type: string
+          description: What stopped the change. A failure is that of a rollout which a later one replaced
+          enum: [pause, abort, rollback, undo, automatic_rollback, failure, restore]
+        text: {type: string, description: 'Follows "Held: ". It names the change, who stopped it and why, and the hosts that still run it'}
+        stoppedAt: {type: string, format: date-time}
+        rolloutId: {type: string, format: uuid, description: "The rollout that was stopped, or that brought the undone commit"}
+        commits: {type: array, items: {$ref: "#/components/schemas/CommitTitle"}, description: "Newest first, at most 20"}
+        hosts: {type: array, items: {type: string}, description: Up to ten hosts that report what that rollout gave them}
+        hostCount: {type: integer, description: Number of such hosts}
+        settings: {type: array, items: {type: string}, description: "Some paths of the change that Git still has; empty if the server cannot compare it"}
     StatusWarning:
       type: object
       required: [code, title, text, details]
@@ -8238,6 +8259,10 @@ components:
           description: The commits that it brings to its fleet; newest first, at most 100. Absent for a directory, and if Git did not start it or they are not known
           items: {$ref: "#/components/schemas/FleetCommit"}
         gitRevert: {$ref: "#/components/schemas/GitRevert"}
+        holds:
+          type: array
+          description: The holds that a resume or retry of this rollout releases; absent if there is none
+          items: {$ref: "#/components/schemas/Hold"}
         warnings:
           type: array
           description: The revision's warnings that concern the fleet; absent if there are none

@@ -4,6 +4,7 @@ import { fleetHistoryQuery } from '../../shared/api/queries/fleets';
 import type { FleetDetail } from '../../shared/api/types';
 import { Revision } from '../../shared/history/Commits';
 import history from '../../shared/history/History.module.css';
+import { Holds } from '../../shared/history/Holds';
 import { ReasonDetails } from '../../shared/history/ReasonDetails';
 import { StatusWarnings } from '../../shared/history/StatusWarnings';
 import { findingOf, hasSuspect, revisionWord, statusText } from '../../shared/lib/history';
@@ -58,6 +59,7 @@ export function RevisionBanner({ detail }: { detail: FleetDetail }) {
             {finding && `: ${finding}`}
           </p>
         )}
+        <Holds holds={status.holds} />
         {pin && <PinNote pin={pin} />}
         {problem && step}
         <StatusWarnings status={{ warnings: warnings.filter(follows) }} />

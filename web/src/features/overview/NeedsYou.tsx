@@ -1,5 +1,6 @@
 import { Link } from 'react-router';
 import type { Stats } from '../../shared/api/types';
+import { Holds } from '../../shared/history/Holds';
 import { useNow } from '../../shared/lib/clock';
 import { countText } from '../../shared/lib/numbers';
 import { mayFollowRestore } from '../../shared/lib/restore';
@@ -41,7 +42,7 @@ export function NeedsYou({ stats }: { stats: Stats }) {
               <div className={styles.text}>
                 <p className={styles.title}>{item.text}</p>
                 {item.details && <p className={styles.details}>{item.details}</p>}
-                {(item.next || item.missingMasking) && <Change item={item} />}
+                {(item.next || item.holds || item.missingMasking) && <Change item={item} />}
                 {item.agents && <NamedAgents agents={item.agents} count={item.count ?? 0} />}
                 {item.runbook && (
                   <p className={styles.named}>
@@ -61,10 +62,12 @@ export function NeedsYou({ stats }: { stats: Stats }) {
   );
 }
 
-function Change({ item: { next, text, alsoIn, waiting, missingMasking = {} } }: { item: Item }) {
+function Change({ item }: { item: Item }) {
+  const { next, text, holds, alsoIn, waiting, missingMasking = {} } = item;
   return (
     <div className={styles.next}>
       {next?.problem && <ProblemCause problem={next.problem} />}
+      <Holds holds={holds} />
       <NextStepView next={next} title={text} />
       {alsoIn && (
         <div className={styles.fleets}>

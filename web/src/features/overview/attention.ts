@@ -2,6 +2,7 @@ import type {
   ChangeProblem,
   DestinationOutage,
   GitopsStatus,
+  Hold,
   MaskingChange,
   NextAnswer,
   NextStep,
@@ -28,6 +29,8 @@ import type { Runbook } from '../../shared/ui/RunbookLink';
 type Trouble = Stats['troubles'][number];
 type Statuses = readonly [fleet: string, RevisionStatus][];
 
+const HELD = { tone: 'attention', word: 'A change is held' } as const;
+
 export type Item = {
   id: string;
   tone: Tone;
@@ -40,6 +43,7 @@ export type Item = {
   waiting?: string[];
   /** Further fleets in which the same commit has the same problem. */
   alsoIn?: string[];
+  holds?: Hold[];
   /** By fleet. */
   missingMasking?: Record<string, MaskingChange[]>;
   runbook?: Runbook;
@@ -144,7 +148,7 @@ function changeItems(
     ...gitopsItem(stats.gitopsStatus, statuses),
   ];
   for (const [fleet, status] of statuses) {
-    const { reason, missingMasking } = status;
+    const { reason, missingMasking, holds } = status;
     // An approval is routine, and its item already links to the review.
     const next = reason?.code === 'approval' ? undefined : reason?.next;
     const own = rollouts.some((each) => each.id === reason?.rolloutId && each.fleetName === fleet);
@@ -168,8 +172,8 @@ function changeItems(
           ...fleetPage(fleet),
         });
     }
-    if (!item && (missingMasking || (next && next.kind !== 'wait'))) {
-      const { tone, word } = revisionWord(status);
+    if (!item && (holds || missingMasking || (next && next.kind !== 'wait'))) {
+      const { tone, word } = holds && status.well ? HELD : revisionWord(status);
       item = {
         id: `fleet ${fleet}`,
         tone,
@@ -181,6 +185,7 @@ function changeItems(
     }
     if (!item) continue;
     item.next ??= next;
+    if (holds) item.holds = [...(item.holds ?? []), ...holds];
     if (missingMasking) {
       item.missingMasking = { ...item.missingMasking, [fleet]: missingMasking };
       if (missingMasking.some(({ kind }) => kind === 'lost')) item.tone = 'failed';

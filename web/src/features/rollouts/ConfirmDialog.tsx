@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { Rollout } from '../../shared/api/types';
+import { Holds } from '../../shared/history/Holds';
 import { plural } from '../../shared/lib/numbers';
 import { finalCount } from '../../shared/lib/rollouts';
 import { FormDialog, ReasonField } from '../../shared/ui/FormDialog';
@@ -31,7 +32,7 @@ export function consequenceOf(
     case 'override-backlog':
       return `${plural(open, 'agent')} may be restarted with data still queued, in this wave and all later ones. That data is lost. They also no longer wait for an edited exporter to deliver: if the edit is wrong, they drop what it cannot send. Your reason is recorded on the rollout.`;
     case 'abort':
-      return `${plural(open, 'agent')} won't get the change; ${plural(changed, 'agent')} will keep it. ${kind === 'version' ? 'You can pick it up again with “Retry failed”.' : "This can't be undone; the next commit starts a new rollout."}`;
+      return `${plural(open, 'agent')} won't get the change; ${plural(changed, 'agent')} will keep it. ${kind === 'version' ? 'You can pick it up again with “Retry failed”.' : "This can't be undone. The change is held: a later rollout that still has it starts paused."}`;
   }
 }
 
@@ -55,6 +56,12 @@ export function ConfirmDialog({
       run={run}
     >
       <p>{consequenceOf(action, rollout)}</p>
+      {(action === 'resume' || action === 'retry-failed') && rollout.holds && (
+        <>
+          <p>This releases the held change, so that it reaches them too.</p>
+          <Holds holds={rollout.holds} />
+        </>
+      )}
       {action === 'accept-volume-drop' && <DataFlowOfLastWave rollout={rollout} />}
       <ReasonField
         value={reason}

@@ -2,6 +2,7 @@ import { useRefusal } from '../../shared/api/permissions';
 import type { Rollout } from '../../shared/api/types';
 import { CommitName } from '../../shared/history/Commits';
 import history from '../../shared/history/History.module.css';
+import { Holds } from '../../shared/history/Holds';
 import { splitDeclaration } from '../../shared/lib/declaration';
 import { sentence } from '../../shared/lib/sentence';
 import { RunbookLink } from '../../shared/ui/RunbookLink';
@@ -55,6 +56,7 @@ export function VerdictPanel({ rollout }: { rollout: Rollout }) {
               {findingText(tolerated)}
             </p>
           )}
+          <Holds holds={rollout.holds?.filter(({ rolloutId }) => rolloutId !== rollout.id)} />
           {isRegression && <PrecedingChange rollout={rollout} />}
           {rolledBackAfterFailure && (
             <p>{rolledBackText(rolledBackAfterFailure, rollout.hostPackage)}</p>

@@ -7,6 +7,7 @@ export type AgentSummary = Schemas['AgentSummary'];
 export type AgentCredential = Schemas['AgentCredential'];
 export type AgentDetail = Schemas['AgentDetail'];
 export type AgentPage = Schemas['AgentSummaryPage'];
+export type Hold = Schemas['Hold'];
 export type RevisionStatus = Schemas['RevisionStatus'];
 export type RevisionTitle = Schemas['RevisionTitle'];
 export type HistoryReason = Schemas['HistoryReason'];

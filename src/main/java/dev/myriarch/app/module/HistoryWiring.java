@@ -10,6 +10,7 @@ import dev.myriarch.delivery.history.RevisionLabels;
 import dev.myriarch.delivery.history.StatusWarnings;
 import dev.myriarch.delivery.history.advice.NextSteps;
 import dev.myriarch.delivery.history.api.HistoryHandlers;
+import dev.myriarch.delivery.history.api.HoldBodies;
 import dev.myriarch.delivery.history.api.NextStepBodies;
 import dev.myriarch.delivery.history.pg.HistoryStorePg;
 import dev.myriarch.delivery.rollout.RolloutStore;
@@ -119,14 +120,20 @@ final class HistoryWiring {
 
     static Supplier<HistoryReader.View> views(Core core) {
         HistoryStorePg store = new HistoryStorePg(core.database());
-        return () -> new HistoryReader.View(core.repository().snapshot().current(), store.all());
+        return () ->
+                new HistoryReader.View(
+                        core.repository().snapshot().current(), store.all(), store.holds());
     }
 
     static RolloutHandlers.Adviser adviser(Core core) {
         Supplier<HistoryReader.View> views = views(core);
-        return (rollout, wait, scope) ->
-                NextSteps.ofRollout(views.get(), scope, rollout, wait)
-                        .map(step -> NextStepBodies.of(step, scope));
+        return (rollout, wait, scope) -> {
+            HistoryReader.View view = views.get();
+            return new RolloutHandlers.Advice(
+                    NextSteps.ofRollout(view, scope, rollout, wait)
+                            .map(step -> NextStepBodies.of(step, scope)),
+                    HoldBodies.of(view.holdsOf(rollout), view, scope));
+        };
     }
 
     static RevisionLabels labels(Core core) {

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.history;
 
 import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.history.HistoryReason.Outlook;
+import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.RevisionCache;
@@ -26,7 +27,32 @@ public record HistoryReader(
         FleetRenderer renderer) {
 
     /** The histories at one moment. Immutable. */
-    public record View(Optional<Snapshot> active, Map<String, FleetHistory> histories) {
+    public record View(
+            Optional<Snapshot> active,
+            Map<String, FleetHistory> histories,
+            List<HoldStatus> holds) {
+        public View(Optional<Snapshot> active, Map<String, FleetHistory> histories) {
+            this(active, histories, List.of());
+        }
+
+        public List<HoldStatus> holdsOf(String fleet) {
+            return holds.stream().filter(each -> each.fleets().contains(fleet)).toList();
+        }
+
+        /** The holds that a resume or retry of the rollout releases. */
+        public List<HoldStatus> holdsOf(Rollout rollout) {
+            return holds.stream().filter(each -> each.hold().stopped(rollout.id().uuid())).toList();
+        }
+
+        /** The history that has the hold's commits; that of a renamed fleet has its new name. */
+        public FleetHistory of(HoldStatus hold) {
+            return of(
+                    hold.fleets().stream()
+                            .filter(histories::containsKey)
+                            .sorted()
+                            .findFirst()
+                            .orElse(hold.hold().fleet()));
+        }
 
         /** The fleet's own commit in a revision; empty if no entry names the revision. */
         public Optional<String> label(String fleet, String revision) {
@@ -139,12 +165,12 @@ public record HistoryReader(
     }
 
     public View read() {
-        return new View(snapshot.current(), store.all());
+        return new View(snapshot.current(), store.all(), store.holds());
     }
 
     /** For an answer about a commit that this replica may not have loaded yet. */
     public View reload() {
-        return new View(snapshot.reload(), store.all());
+        return new View(snapshot.reload(), store.all(), store.holds());
     }
 
     /** Without the agents that no fleet configures. */

@@ -14,6 +14,9 @@ public interface HistoryStore {
     /** By fleet, without those that this release cannot read. */
     Map<String, FleetHistory> all();
 
+    /** The holds that Git still matches, the oldest first. */
+    List<HoldStatus> holds();
+
     /**
      * Returns false when the stored history is not {@code expected}, or another revision is active.
      */

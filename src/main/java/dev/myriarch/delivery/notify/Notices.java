@@ -105,9 +105,24 @@ public final class Notices {
                                                                 target)
                                                         : text)
                                         + next(event, rollout, histories),
-                                facts(event, rollout, target, failures),
+                                withHolds(
+                                        facts(event, rollout, target, failures),
+                                        rollout,
+                                        histories),
                                 "rollouts/" + rollout.id(),
                                 now));
+    }
+
+    private static Map<String, String> withHolds(
+            Map<String, String> facts, Rollout rollout, HistoryReader.View histories) {
+        histories.holdsOf(rollout).stream()
+                .limit(SHOWN)
+                .forEach(each ->
+                        facts.merge(
+                                "Held",
+                                each.text(histories.of(each)) + ".",
+                                (one, other) -> one + " " + other));
+        return facts;
     }
 
     private static String title(

@@ -158,7 +158,7 @@ public final class RolloutCommand {
 
     @Command(name = "resume", description = "Resumes a paused rollout.")
     int resume(@Mixin RolloutControlOptions control) {
-        return control.run(cli, "resume", RolloutView.RESUME_ROLLOUT, _ -> Map.of());
+        return control.release(cli, "resume", RolloutView.RESUME_ROLLOUT);
     }
 
     @Command(name = "abort", description = "Stops a rollout. Agents keep what they run.")
@@ -170,7 +170,7 @@ public final class RolloutCommand {
             name = "retry",
             description = "Retries the agents that failed, and resumes a paused rollout.")
     int retry(@Mixin RolloutControlOptions control) {
-        return control.run(cli, "retry", RolloutView.RETRY_FAILED_ROLLOUT_TARGETS, _ -> Map.of());
+        return control.release(cli, "retry", RolloutView.RETRY_FAILED_ROLLOUT_TARGETS);
     }
 
     @Command(name = "rollback", description = "Rolls back every agent that a rollout has changed.")

@@ -12,6 +12,7 @@ import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.RolloutVerdict;
 import dev.myriarch.platform.gen.view.ActionPlanView;
 import dev.myriarch.platform.gen.view.Call;
+import dev.myriarch.platform.gen.view.HoldView;
 import dev.myriarch.platform.gen.view.RolloutView;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,21 @@ final class RolloutControlOptions {
                     return send(server, verb, operation, before, fields.apply(before));
                 },
                 output);
+    }
+
+    /** Names the holds that the action releases, before the prompt and also without one. */
+    int release(CliContext cli, String verb, Call<RolloutView> operation) {
+        return options.run(
+                cli,
+                server -> {
+                    RolloutView before = RolloutResolver.toControl(server, rollout);
+                    for (HoldView hold : before.holds()) {
+                        cli.err().println(OutputText.plain("Releases the hold of " + hold.text()));
+                    }
+                    confirmation.ask(cli, verb + " " + RolloutWatch.line(before));
+                    return send(server, verb, operation, before, Map.of());
+                },
+                RolloutWatch::line);
     }
 
     /** Shows what the rollback takes back, before the prompt and with the new status. */

@@ -3,11 +3,13 @@ package dev.myriarch.myrctl.view;
 import static dev.myriarch.myrctl.view.DescriptionBuilder.around;
 
 import dev.myriarch.lib.base.Plural;
+import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.platform.gen.view.FleetHistoryOverviewView;
 import dev.myriarch.platform.gen.view.FleetHistoryRowView;
 import dev.myriarch.platform.gen.view.FleetHistoryView;
 import dev.myriarch.platform.gen.view.HistoryEntryView;
 import dev.myriarch.platform.gen.view.HistoryReasonView;
+import dev.myriarch.platform.gen.view.HoldView;
 import dev.myriarch.platform.gen.view.NextStepView;
 import dev.myriarch.platform.gen.view.RevisionStatusView;
 import dev.myriarch.platform.gen.view.RevisionTitleView;
@@ -50,6 +52,10 @@ public final class HistoryDescription {
             out.append('\n').append(TextTable.of(legend));
         }
         for (FleetHistoryRowView fleet : fleets) {
+            for (HoldView hold : fleet.revisionStatus().holds()) {
+                out.append(OutputText.plain("Held in %s: %s".formatted(fleet.fleet(), hold.text())))
+                        .append('\n');
+            }
             for (String line : MaskingText.missing(fleet.revisionStatus().missingMasking())) {
                 out.append("! %s: %s\n".formatted(fleet.fleet(), line));
             }
@@ -140,6 +146,7 @@ public final class HistoryDescription {
         out.field(
                 "Running", status.running().subject(), around("by %s", status.running().author()));
         out.field("Git", status.text());
+        status.holds().forEach(each -> out.field("Held", each.text()));
         out.lines("Compared with Git", MaskingText.missing(status.missingMasking()));
         out.lines("Details", details(status.reason()));
         out.next(status.reason().next());

@@ -45,6 +45,7 @@ public final class RolloutDescription {
                 rollout.statusReason().equals(rollout.waiting().text())
                         ? ""
                         : verdict.withReferences(rollout.statusReason()));
+        rollout.holds().forEach(each -> out.field("Held", each.text()));
         out.field(
                 "Agents",
                 progress(rollout.counts()) + " done",

@@ -5,6 +5,7 @@ import dev.myriarch.delivery.history.HistoryAction;
 import dev.myriarch.delivery.history.HistoryEntry;
 import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.history.HistoryReason;
+import dev.myriarch.delivery.history.HoldStatus;
 import dev.myriarch.delivery.history.RevisionStatus;
 import dev.myriarch.delivery.history.StatusWarning;
 import dev.myriarch.delivery.history.advice.NextStep;
@@ -100,7 +101,8 @@ public record HistoryBodies(
     RevisionStatusDto status(
             RevisionStatus status,
             List<MaskingChange> missingMasking,
-            List<StatusWarning> warnings) {
+            List<StatusWarning> warnings,
+            List<HoldStatus> holds) {
         return RevisionStatusDto.withText(status.text(warnings))
                 .state(text(status.state()))
                 .upToDate(status.isUpToDate())
@@ -111,7 +113,8 @@ public record HistoryBodies(
                 .missingMasking(
                         Optional.of(MaskingBodies.changes(missingMasking))
                                 .filter(each -> !each.isEmpty()))
-                .warnings(warnings(warnings));
+                .warnings(warnings(warnings))
+                .holds(HoldBodies.of(holds, view, scope));
     }
 
     static Optional<List<StatusWarningDto>> warnings(List<StatusWarning> warnings) {

@@ -74,7 +74,8 @@ public record HistoryHandlers(
                                                 .status(
                                                         view.status(name),
                                                         masking.of(view, name),
-                                                        warned.apply(name))));
+                                                        warned.apply(name),
+                                                        view.holdsOf(name))));
     }
 
     public Map<AgentId, RevisionStatusDto> ofAgents(List<Agent> agents, FleetScope scope) {
@@ -88,7 +89,8 @@ public record HistoryHandlers(
             if (status != null && scope.sees(fleet)) {
                 bodies.put(
                         agent.id(),
-                        HistoryBodies.of(view, fleet, scope).status(status, List.of(), ofServer));
+                        HistoryBodies.of(view, fleet, scope)
+                                .status(status, List.of(), ofServer, List.of()));
             }
         }
         return bodies;
@@ -127,7 +129,8 @@ public record HistoryHandlers(
                             bodies.status(
                                     view.status(fleet.name()),
                                     masking.of(view, fleet.name()),
-                                    warned.apply(fleet.name())),
+                                    warned.apply(fleet.name()),
+                                    view.holdsOf(fleet.name())),
                             columns.stream()
                                     .flatMap(each -> Stream.ofNullable(own.get(each.revision())))
                                     .map(bodies.entryMapper())
@@ -164,7 +167,11 @@ public record HistoryHandlers(
         return ApiResponse.json(
                 new FleetHistoryDto(
                                 fleet,
-                                bodies.status(view.status(fleet), masking.of(view, fleet), warned),
+                                bodies.status(
+                                        view.status(fleet),
+                                        masking.of(view, fleet),
+                                        warned,
+                                        view.holdsOf(fleet)),
                                 view.of(fleet).listed().reversed().stream()
                                         .map(bodies.entryMapper())
                                         .toList(),

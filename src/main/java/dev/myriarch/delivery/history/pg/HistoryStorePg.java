@@ -2,6 +2,7 @@ package dev.myriarch.delivery.history.pg;
 
 import dev.myriarch.delivery.history.FleetHistory;
 import dev.myriarch.delivery.history.HistoryStore;
+import dev.myriarch.delivery.history.HoldStatus;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.lib.db.Jdbc;
@@ -90,6 +91,11 @@ public final class HistoryStorePg implements HistoryStore {
 
     public HistoryStorePg(Jdbc jdbc) {
         this.jdbc = jdbc;
+    }
+
+    @Override
+    public List<HoldStatus> holds() {
+        return new HoldStatusPg(jdbc).matching();
     }
 
     @Override

@@ -31,7 +31,6 @@ import dev.myriarch.platform.gen.ChangedHostsDto;
 import dev.myriarch.platform.gen.DroppedByRestartsDto;
 import dev.myriarch.platform.gen.DroppedQueueDto;
 import dev.myriarch.platform.gen.NewReferenceDto;
-import dev.myriarch.platform.gen.NextStepDto;
 import dev.myriarch.platform.gen.RolledBackHostsDto;
 import dev.myriarch.platform.gen.RolloutActionDto;
 import dev.myriarch.platform.gen.RolloutCommitDto;
@@ -119,7 +118,7 @@ public final class RolloutBodies {
     static RolloutDto rollout(
             RolloutView view,
             RolloutWaiting waiting,
-            Optional<NextStepDto> next,
+            RolloutHandlers.Advice advice,
             RolloutFailures failures,
             Hosts hosts,
             Optional<Estimate> estimate,
@@ -150,6 +149,7 @@ public final class RolloutBodies {
                 .causedBy(cause.title().commit())
                 .commits(cause.title().commits())
                 .gitRevert(cause.revert())
+                .holds(advice.holds())
                 .warnings(Optional.of(cause.warnings()).filter(warnings -> !warnings.isEmpty()))
                 .executor(executor(rollout))
                 .currentWave(state.currentWave())
@@ -200,7 +200,7 @@ public final class RolloutBodies {
                                                 && change.kind() != RolloutKind.UPDATER))
                 .volume(DataFlowBodies.volume(rollout))
                 .declarations(DataFlowBodies.declarations(declarations))
-                .next(next);
+                .next(advice.next());
     }
 
     static Optional<String> hostPackage(Rollout rollout) {

@@ -38,6 +38,7 @@ import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.domain.Principal;
 import dev.myriarch.platform.gen.FindingAcceptanceDto;
+import dev.myriarch.platform.gen.HoldDto;
 import dev.myriarch.platform.gen.NextStepDto;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.Query;
@@ -84,10 +85,17 @@ public final class RolloutHandlers {
         Rollout act(RolloutId id, Requested request, ActionPrecondition precondition);
     }
 
-    /** Chooses the next step, which depends on the fleet's history. */
+    /** Tells what depends on the fleet's history. */
     @FunctionalInterface
     public interface Adviser {
-        Optional<NextStepDto> next(Rollout rollout, Optional<Waiting> wait, FleetScope scope);
+        Advice of(Rollout rollout, Optional<Waiting> wait, FleetScope scope);
+    }
+
+    /**
+     * @param holds those that a resume or retry releases
+     */
+    public record Advice(Optional<NextStepDto> next, Optional<List<HoldDto>> holds) {
+        public static final Advice NONE = new Advice(Optional.empty(), Optional.empty());
     }
 
     /**
@@ -262,7 +270,7 @@ public final class RolloutHandlers {
                 RolloutBodies.rollout(
                                 view,
                                 waiting,
-                                adviser.next(
+                                adviser.of(
                                         view.rollout(),
                                         waiting.rollout(),
                                         request.required(Principal.class).fleets()),

@@ -92,7 +92,7 @@ final class RolloutActionServerTest {
                         new RolloutChanges(_ -> Optional.empty(), TestRedactor.create()),
                         StoredCommits.of(fleet),
                         fleet.replica()::act,
-                        (_, _, _) -> Optional.empty(),
+                        (_, _, _) -> RolloutHandlers.Advice.NONE,
                         new PrincipalNamesPg(CREDENTIALS.database())::find);
         return ApiServer.start(
                 handlers.handlers(),

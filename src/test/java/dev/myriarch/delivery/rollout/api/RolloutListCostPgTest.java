@@ -157,7 +157,7 @@ final class RolloutListCostPgTest {
                 (_, _, _) -> {
                     throw new AssertionError("nobody acts here");
                 },
-                (_, _, _) -> Optional.empty(),
+                (_, _, _) -> RolloutHandlers.Advice.NONE,
                 _ -> Map.of());
     }
 }

@@ -87,7 +87,7 @@ final class RolloutServerTest {
                         (_, _, _) -> {
                             throw new AssertionError("nobody acts here");
                         },
-                        (_, _, _) -> Optional.empty(),
+                        (_, _, _) -> RolloutHandlers.Advice.NONE,
                         _ -> Map.of());
         Map<Operation, ApiHandler> all = new HashMap<>(handlers.handlers());
         all.putAll(

@@ -52,6 +52,7 @@ final class SystemHandlersTest {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
+                    Optional.empty(),
                     Optional.empty());
     private static final FlowOverviewDto FLOW =
             FlowOverviewDto.read(
