@@ -9,6 +9,7 @@ import dev.myriarch.delivery.history.advice.NextSteps;
 import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutFailures;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.TargetCounts;
@@ -251,7 +252,7 @@ public final class Notices {
         if (purpose != RolloutPurpose.CHANGE) {
             facts.put(
                     "Purpose",
-                    (RolloutPurpose.isExpedited(rollout) ? "expedited " : "") + purpose.text());
+                    (RolloutFlag.EXPEDITED.isOn(rollout) ? "expedited " : "") + purpose.text());
         }
         TargetCounts counts = rollout.counts();
         facts.put("Agents", String.valueOf(counts.total()));

@@ -4,9 +4,10 @@ import dev.myriarch.delivery.preview.DryRunResults.Members;
 import dev.myriarch.delivery.preview.Preview.FleetChange;
 import dev.myriarch.delivery.preview.Preview.VersionChange;
 import dev.myriarch.delivery.promotion.controller.PromotionForecast;
-import dev.myriarch.delivery.rollout.DataFlowNotes;
+import dev.myriarch.delivery.rollout.FleetNotes;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.controller.Canaries;
@@ -28,7 +29,6 @@ import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.AgentMoves;
 import dev.myriarch.fleet.gitops.sync.MassRemoval;
 import dev.myriarch.fleet.gitops.validate.BuildComponentCheck;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.AgentKind;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -264,7 +264,7 @@ public final class Previewer {
                         "gitops",
                         "",
                         policy,
-                        DataFlowNotes.annotate(Value.emptyMapping(), fleet));
+                        RolloutNotes.NONE.with(FleetNotes.of(fleet, fleet)));
         RolloutView.Surroundings surroundings = rollouts.surroundings().get();
         Optional<RolloutView> live =
                 rollouts.store()

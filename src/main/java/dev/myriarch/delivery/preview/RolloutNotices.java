@@ -3,11 +3,11 @@ package dev.myriarch.delivery.preview;
 import dev.myriarch.delivery.preview.Preview.FleetChange;
 import dev.myriarch.delivery.preview.Preview.PlannedRollout;
 import dev.myriarch.delivery.preview.RolloutNotice.Kind;
+import dev.myriarch.delivery.rollout.OperatorOverride;
 import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
-import dev.myriarch.delivery.rollout.decision.DecisionContext;
 import dev.myriarch.delivery.rollout.decision.Estimate.TargetGroup;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.plan.FreezeUpdates;
@@ -135,7 +135,7 @@ record RolloutNotices(
         if (waiting.isEmpty() || live.state().status() == RolloutStatus.ROLLING_BACK) {
             return Optional.empty();
         }
-        if (live.annotations().entries().containsKey(DecisionContext.FREEZE_OVERRIDE)) {
+        if (live.notes().has(OperatorOverride.Kind.FREEZE)) {
             return about(
                     live,
                     Kind.FREEZE_CHANGES,

@@ -5,92 +5,45 @@ import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.flow.WaveFlow;
-import dev.myriarch.fleet.gitops.model.Fleet;
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /** What a rollout has stored about its data flow check. */
 public final class DataFlowNotes {
-    /** Annotation of release 0.3.0: the operator who accepted every volume drop of the rollout. */
-    public static final String ACCEPTED = "volumeDropAccepted";
-
-    /**
-     * Annotation: the change removes self-telemetry and alters a pipeline, so a wave needs
-     * approval.
-     */
-    public static final String UNCHECKED = "removesSelfTelemetry";
-
-    /**
-     * Annotation: when the rollout had completed before each retry that reopened it, oldest first.
-     * An abort counts if the retry came over an hour later.
-     */
-    public static final String COMPLETIONS = "earlierCompletions";
-
-    /** Annotation: the fleet's report interval when the rollout was created. */
-    private static final String INTERVAL = "selfTelemetryInterval";
-
-    /** Annotation: the fleet had {@code selfTelemetry.contents} when the rollout was created. */
-    private static final String CONTENTS = "selfTelemetryContents";
 
     private static final String REMOVES_CHECK =
             "the change removes self-telemetry and alters a pipeline";
 
     private DataFlowNotes() {}
 
-    /** The annotations of a new rollout; unchanged for a fleet without self-telemetry. */
-    public static Value.Mapping annotate(Value.Mapping annotations, Fleet fleet) {
-        Map<String, Value> entries = new LinkedHashMap<>(annotations.entries());
-        fleet.selfTelemetry()
-                .ifPresent(own -> entries.put(INTERVAL, Value.of(own.interval().toString())));
-        fleet.selfTelemetry()
-                .filter(own -> own.contentsOneIn().isPresent())
-                .ifPresent(_ -> entries.put(CONTENTS, Value.of(true)));
-        return new Value.Mapping(entries);
-    }
-
-    public static boolean expectsContentCounters(Rollout rollout) {
-        return rollout.annotations().at(CONTENTS).equals(Value.of(true));
-    }
-
     /** Empty if the fleet had no self-telemetry, or an earlier release created the rollout. */
     public static Optional<Duration> interval(Rollout rollout) {
-        return interval(rollout.annotations());
-    }
-
-    public static Optional<Duration> interval(Value.Mapping annotations) {
-        return annotations.at(INTERVAL) instanceof Value.Text(String text)
-                ? Optional.of(Duration.parse(text))
-                : Optional.empty();
+        return rollout.notes().fleet().reportInterval();
     }
 
     /**
      * Why the wave awaits an approval that its policy does not ask for; empty text if it does not.
      */
     public static String whyUnchecked(Rollout rollout, int wave) {
-        return rollout.annotations().at(UNCHECKED).equals(Value.of(wave))
+        return rollout.notes().plan().uncheckedWave().equals(OptionalInt.of(wave))
                 ? ": " + REMOVES_CHECK + ", so no check can tell whether data still flows"
                 : "";
     }
 
     /** Why a wave that has not been approved yet needs an approval beyond the policy's. */
     public static Optional<String> whyUnchecked(Rollout rollout) {
-        return rollout.annotations().at(UNCHECKED) instanceof Value.Int(var wave)
-                        && rollout.waves().get(wave.intValue()).approval().isEmpty()
+        OptionalInt wave = rollout.notes().plan().uncheckedWave();
+        return wave.isPresent() && rollout.waves().get(wave.getAsInt()).approval().isEmpty()
                 ? Optional.of(REMOVES_CHECK)
                 : Optional.empty();
     }
 
     public static List<Instant> earlierCompletions(Rollout rollout) {
-        return rollout.annotations().at(COMPLETIONS).textsOrEmpty().stream()
-                .map(Instant::parse)
-                .toList();
+        return rollout.notes().progress().earlierCompletions();
     }
 
     /** The findings that keep the rollout paused. */
@@ -156,13 +109,12 @@ public final class DataFlowNotes {
                                         wave.counts().of(TargetStatus.SUCCEEDED),
                                         List.of()),
                                 Optional.empty(),
-                                JsonObject.ofStored(
-                                                rollout.annotations(),
-                                                "the annotations of a rollout")
-                                        .optionalObject(ACCEPTED)
+                                Optional.ofNullable(
+                                                rollout.notes()
+                                                        .overrides()
+                                                        .get(OperatorOverride.Kind.VOLUME_DROP))
                                         .map(note ->
                                                 new CheckFinding.Acceptance(
-                                                        note.text("by"),
-                                                        Instant.parse(note.text("at"))))));
+                                                        note.by(), note.at()))));
     }
 }

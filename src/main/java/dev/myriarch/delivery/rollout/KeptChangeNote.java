@@ -1,9 +1,6 @@
 package dev.myriarch.delivery.rollout;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ShortRevision;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -12,17 +9,11 @@ import java.util.Optional;
  * change failed.
  */
 public final class KeptChangeNote {
-    private static final String KEY = "keptRevision";
+
     private static final String SKIPPED =
             "agents without a known earlier configuration were skipped, and not rolled back; revert the change in Git";
 
     private KeptChangeNote() {}
-
-    public static Value.Mapping annotate(Value.Mapping others, String revision) {
-        Map<String, Value> entries = new LinkedHashMap<>(others.entries());
-        entries.put(KEY, Value.of(revision));
-        return new Value.Mapping(entries);
-    }
 
     /**
      * The result of a rollback in which no target failed.
@@ -40,10 +31,11 @@ public final class KeptChangeNote {
 
     /** Empty if a rollback leaves no agent on an unfinished change. */
     public static Optional<String> of(Rollout rollout) {
-        return rollout.annotations().entries().get(KEY) instanceof Value.Text(String revision)
-                ? Optional.of(
+        return rollout.notes()
+                .plan()
+                .keptRevision()
+                .map(revision ->
                         "agents that succeeded in an earlier, unfinished rollout keep revision "
-                                + ShortRevision.of(revision))
-                : Optional.empty();
+                                + ShortRevision.of(revision));
     }
 }

@@ -1,8 +1,6 @@
 package dev.myriarch.delivery.rollout;
 
-import dev.myriarch.lib.base.Value;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -14,23 +12,9 @@ import java.util.Map;
  * @param reference such as <code>${env:API_KEY}</code>
  */
 public record NewReference(String reference, int agents) {
-    /** The annotation of a rollout: the number of agents by reference. */
-    public static final String ANNOTATION = "newReferences";
 
     /** Per rollout, and per fleet of a plan. A template can give each host its own. */
     public static final int MAX_LISTED = 100;
-
-    public static List<NewReference> of(Rollout rollout) {
-        Map<String, Integer> agents = new HashMap<>();
-        rollout.annotations()
-                .at(ANNOTATION)
-                .entriesOrEmpty()
-                .forEach((reference, count) ->
-                        agents.put(
-                                reference,
-                                count instanceof Value.Int(var number) ? number.intValue() : 0));
-        return listed(agents);
-    }
 
     /** The most common first. */
     public static List<NewReference> listed(Map<String, Integer> agents) {

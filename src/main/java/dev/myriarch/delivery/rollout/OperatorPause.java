@@ -1,8 +1,8 @@
 package dev.myriarch.delivery.rollout;
 
 import dev.myriarch.lib.base.Value;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A pause that an operator has requested and not ended, or an operator's rollback of a commit's
@@ -14,17 +14,14 @@ import java.util.Map;
  * @param text such as {@code paused: looks wrong} or {@code rolled back}
  */
 public record OperatorPause(RolloutId rollout, String fleet, RolloutId origin, String text) {
-    /** Annotation of a rollout that started paused: the ID of the one that passed the pause on. */
-    public static final String CARRIED_FROM = "pauseCarriedFrom";
+    /** The notes of the rollout that takes the pause over. */
+    public RolloutNotes addTo(RolloutNotes notes) {
+        return notes.withPause(
+                pause -> pause.withCarried(new PauseNotes.Carried(rollout, Optional.of(origin))));
+    }
 
-    /** Annotation of such a rollout: the ID of {@link #origin}. Earlier releases wrote none. */
-    private static final String ORIGIN = "pauseOrigin";
-
-    public Value.Mapping annotate(Value.Mapping annotations) {
-        Map<String, Value> entries = new LinkedHashMap<>(annotations.entries());
-        entries.put(CARRIED_FROM, Value.of(rollout.toString()));
-        entries.put(ORIGIN, Value.of(origin.toString()));
-        return new Value.Mapping(entries);
+    private static Optional<RolloutId> originOf(Rollout rollout) {
+        return rollout.notes().pause().carried().flatMap(PauseNotes.Carried::origin);
     }
 
     /** Whether an operator's pause, its own or an earlier rollout's, holds the rollout now. */
@@ -35,14 +32,14 @@ public record OperatorPause(RolloutId rollout, String fleet, RolloutId origin, S
 
     /** Whether it holds a rollout that took over an earlier pause or rollback. */
     public static boolean holdsCarried(Rollout rollout) {
-        return holds(rollout) && rollout.annotations().entries().containsKey(CARRIED_FROM);
+        return holds(rollout) && rollout.notes().pause().carried().isPresent();
     }
 
     /** Whether {@code rollout} has not started because it has the change of {@code origin}. */
     public static boolean holdsFor(Rollout rollout, Rollout origin) {
         return holds(rollout)
                 && rollout.state().startedAt().isEmpty()
-                && rollout.annotations().at(ORIGIN).equals(Value.of(origin.id().toString()));
+                && originOf(rollout).equals(Optional.of(origin.id()));
     }
 
     /** The rollout's status reason for a reader. Earlier releases need the ID in the stored one. */
@@ -52,9 +49,10 @@ public record OperatorPause(RolloutId rollout, String fleet, RolloutId origin, S
 
     /** The same for another text that quotes the status reason. */
     public static String shown(Rollout rollout, String reason) {
-        return rollout.annotations().at(ORIGIN) instanceof Value.Text(String origin)
-                ? reason.replace("the change of rollout " + origin, "an earlier change")
-                : reason;
+        return originOf(rollout)
+                .map(origin ->
+                        reason.replace("the change of rollout " + origin, "an earlier change"))
+                .orElse(reason);
     }
 
     /** The status reason of the rollout that takes the pause over. */

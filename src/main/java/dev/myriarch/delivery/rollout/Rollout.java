@@ -24,14 +24,14 @@ public record Rollout(
         Change change,
         Request request,
         Value.Mapping policy,
-        Value.Mapping annotations,
+        RolloutNotes notes,
         State state,
         List<Wave> waves,
         Optional<Analysis> analysis) {
     public Rollout {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(policy, "policy");
-        Objects.requireNonNull(annotations, "annotations");
+        Objects.requireNonNull(notes, "notes");
         waves = List.copyOf(waves);
     }
 
@@ -41,10 +41,10 @@ public record Rollout(
             Change change,
             Request request,
             Value.Mapping policy,
-            Value.Mapping annotations,
+            RolloutNotes notes,
             State state,
             List<Wave> waves) {
-        this(id, change, request, policy, annotations, state, waves, Optional.empty());
+        this(id, change, request, policy, notes, state, waves, Optional.empty());
     }
 
     /** Whether it changes a version or restarts, so that configurations stay as they are. */

@@ -27,10 +27,7 @@ public sealed interface RolloutChange {
 
     /** Where a rollout is that keeps its status. */
     record SetProgress(
-            RolloutStatus expected,
-            int currentWave,
-            Optional<Instant> wakeAt,
-            Value.Mapping annotations)
+            RolloutStatus expected, int currentWave, Optional<Instant> wakeAt, RolloutNotes notes)
             implements RolloutChange {}
 
     /**

@@ -9,6 +9,7 @@ import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutAuthors;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutTarget;
@@ -234,7 +235,7 @@ public final class VersionLab implements AutoCloseable {
                                         AuditLogPg::new,
                                         transaction -> new KeyValueStorePg(transaction, clock)),
                                 rollouts(),
-                                (_, _, _) -> Value.emptyMapping(),
+                                (_, _, _) -> RolloutAuthors.UNKNOWN,
                                 new StoppedChanges(
                                         new AgentStorePg(database()),
                                         TestRevisions.cache(database(), clock)),

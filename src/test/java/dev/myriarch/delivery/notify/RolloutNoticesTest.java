@@ -11,6 +11,7 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutFailures;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.TargetCounts;
@@ -179,7 +180,7 @@ class RolloutNoticesTest {
                 new Rollout.Change(RolloutKind.CONFIG, "linux", "", "c0ffee"),
                 new Rollout.Request(purpose, RolloutOrigin.GITOPS, "gitops", "", Instant.EPOCH),
                 Value.emptyMapping(),
-                Value.emptyMapping(),
+                RolloutNotes.NONE,
                 Rollout.State.created(Instant.EPOCH),
                 List.of(wave));
     }

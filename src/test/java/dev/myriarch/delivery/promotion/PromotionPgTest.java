@@ -820,8 +820,8 @@ final class PromotionPgTest {
         lab.commit();
         lab.runFor(4);
 
-        assertThat(lab.database.rollout().annotations().at("authorEmail"))
-                .isEqualTo(Value.of("first@example.com\nsecond@example.com"));
+        assertThat(lab.database.rollout().notes().authors().emails())
+                .containsExactly("first@example.com", "second@example.com");
     }
 
     @Test

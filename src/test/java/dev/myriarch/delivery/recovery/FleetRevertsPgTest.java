@@ -458,7 +458,7 @@ class FleetRevertsPgTest {
                                 .newReferences())
                 .isEqualTo(expected);
         lab.commit("r3", next);
-        assertThat(NewReference.of(fleet.rollout())).isEqualTo(expected);
+        assertThat(fleet.rollout().notes().plan().newReferences()).isEqualTo(expected);
     }
 
     @Test
@@ -481,6 +481,6 @@ class FleetRevertsPgTest {
         lab.commit("r3", next);
         assertThat(fleet.rollouts().changes(fleet.rollout().id(), 10, 0).items())
                 .anyMatch(change -> change.refs().from().isEmpty());
-        assertThat(NewReference.of(fleet.rollout())).isEqualTo(expected);
+        assertThat(fleet.rollout().notes().plan().newReferences()).isEqualTo(expected);
     }
 }

@@ -3,7 +3,6 @@ package dev.myriarch.delivery.rollout;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Retry;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,11 +54,7 @@ public record KeptRollout(Rollout rollout, Map<AgentId, RolloutTarget> targets) 
             case RolloutChange.SetProgress set ->
                     when(
                             rollout.state().status() == set.expected(),
-                            with(
-                                    state(set, at),
-                                    rollout.waves(),
-                                    set.annotations(),
-                                    rollout.analysis()));
+                            with(state(set, at), rollout.waves(), set.notes(), rollout.analysis()));
             case RolloutChange.SetWaveStatus set -> {
                 Rollout.Wave wave = rollout.waves().get(set.wave());
                 yield when(
@@ -113,7 +108,7 @@ public record KeptRollout(Rollout rollout, Map<AgentId, RolloutTarget> targets) 
                             with(
                                     rollout.state(),
                                     rollout.waves(),
-                                    rollout.annotations(),
+                                    rollout.notes(),
                                     Optional.of(analysis)));
             case RolloutChange.NoteFlowBefore _,
                     RolloutChange.NoteRestarts _,
@@ -250,13 +245,13 @@ public record KeptRollout(Rollout rollout, Map<AgentId, RolloutTarget> targets) 
     }
 
     private KeptRollout with(Rollout.State state, List<Rollout.Wave> waves) {
-        return with(state, waves, rollout.annotations(), rollout.analysis());
+        return with(state, waves, rollout.notes(), rollout.analysis());
     }
 
     private KeptRollout with(
             Rollout.State state,
             List<Rollout.Wave> waves,
-            Value.Mapping annotations,
+            RolloutNotes notes,
             Optional<Analysis> analysis) {
         return new KeptRollout(
                 new Rollout(
@@ -264,7 +259,7 @@ public record KeptRollout(Rollout rollout, Map<AgentId, RolloutTarget> targets) 
                         rollout.change(),
                         rollout.request(),
                         rollout.policy(),
-                        annotations,
+                        notes,
                         state,
                         waves,
                         analysis),

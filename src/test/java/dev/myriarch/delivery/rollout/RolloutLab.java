@@ -65,23 +65,23 @@ public final class RolloutLab {
         return new RolloutLab(kind, policy, List.of(members));
     }
 
-    /** As {@link #config}, with the annotations of a fleet's settings. */
-    public static RolloutLab annotated(
-            PolicySnapshot policy, Map<String, String> annotations, int agents) {
-        return annotated(policy, Value.ofTexts(annotations), agents);
+    /** As {@link #config}, with a fleet's settings. */
+    public static RolloutLab withSettings(PolicySnapshot policy, FleetNotes fleet, int agents) {
+        return created(RolloutPurpose.CHANGE, policy, RolloutNotes.NONE.with(fleet), agents);
     }
 
-    public static RolloutLab annotated(
-            PolicySnapshot policy, Value.Mapping annotations, int agents) {
-        return created(RolloutPurpose.CHANGE, policy, annotations, agents);
+    /** The notes of a version rollout. */
+    public static RolloutNotes executedBy(String executor) {
+        return RolloutNotes.NONE.with(
+                new VersionNotes(executor, "", "", Value.emptyMapping(), "", List.of(), ""));
     }
 
     public static RolloutLab revert(PolicySnapshot policy, int agents) {
-        return created(RolloutPurpose.REVERT, policy, Value.emptyMapping(), agents);
+        return created(RolloutPurpose.REVERT, policy, RolloutNotes.NONE, agents);
     }
 
     private static RolloutLab created(
-            RolloutPurpose purpose, PolicySnapshot policy, Value.Mapping annotations, int agents) {
+            RolloutPurpose purpose, PolicySnapshot policy, RolloutNotes notes, int agents) {
         RolloutLab lab = config(policy, agents);
         FleetView plain = fleet(RolloutKind.CONFIG, policy, List.copyOf(lab.agents.values()));
         Change.Create create =
@@ -96,7 +96,7 @@ public final class RolloutLab {
                                         new Rollout.Request(
                                                 purpose, RolloutOrigin.GITOPS, "gitops", "", START),
                                         rollout.policy(),
-                                        annotations,
+                                        notes,
                                         rollout.state(),
                                         rollout.waves()),
                                 create.targets()));
@@ -117,8 +117,8 @@ public final class RolloutLab {
                                 "",
                                 policy,
                                 kind == RolloutKind.CONFIG
-                                        ? Value.emptyMapping()
-                                        : Value.ofTexts(Map.of("executor", "updater")))),
+                                        ? RolloutNotes.NONE
+                                        : executedBy("updater"))),
                 members.stream()
                         .map(agent ->
                                 new Candidate(
@@ -147,7 +147,7 @@ public final class RolloutLab {
                         rollout.change(),
                         rollout.request(),
                         rollout.policy(),
-                        rollout.annotations(),
+                        rollout.notes(),
                         new Rollout.State(
                                 status,
                                 state.reason(),

@@ -13,14 +13,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 class StatusCauseTest {
     private static final RolloutId ID = new RolloutId(new UUID(0, 1));
 
-    private static Rollout rollout(RolloutStatus status, String reason, Value.Mapping annotations) {
+    private static Rollout rollout(RolloutStatus status, String reason, RolloutNotes notes) {
         return new Rollout(
                 ID,
                 new Rollout.Change(RolloutKind.CONFIG, "edge", "r1", "r2"),
                 new Rollout.Request(
                         RolloutPurpose.CHANGE, RolloutOrigin.GITOPS, "gitops", "", Instant.EPOCH),
                 Value.emptyMapping(),
-                annotations,
+                notes,
                 new Rollout.State(
                         status,
                         reason,
@@ -35,7 +35,7 @@ class StatusCauseTest {
     @ParameterizedTest
     @EnumSource
     void appliesWhateverTheWordingUntilAnyReplicaChangesTheReason(StatusCause cause) {
-        Value.Mapping noted = cause.annotate(Value.emptyMapping(), "reworded");
+        RolloutNotes noted = cause.addTo(RolloutNotes.NONE, "reworded");
 
         assertThat(StatusCause.values())
                 .filteredOn(each -> each.isOf(rollout(RolloutStatus.PAUSED, "reworded", noted)))

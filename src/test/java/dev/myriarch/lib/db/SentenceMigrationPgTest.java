@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.myriarch.delivery.history.UndoReason;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.StatusCause;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.AnalysisJson;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.delivery.rollout.pg.RolloutNotesJson;
 import dev.myriarch.fleet.agent.ConflictCause;
 import dev.myriarch.fleet.agent.Description;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
@@ -97,8 +99,12 @@ class SentenceMigrationPgTest {
 
         migrate();
 
-        assertThat(Json.read(text("SELECT annotations FROM rollouts")))
-                .isEqualTo(cause == null ? before : cause.annotate(before, reason));
+        RolloutNotes notes = RolloutNotesJson.read(before);
+        assertThat(
+                        RolloutNotesJson.read(
+                                (Value.Mapping)
+                                        Json.read(text("SELECT annotations FROM rollouts"))))
+                .isEqualTo(cause == null ? notes : cause.addTo(notes, reason));
         assertThat(text("SELECT updated_at FROM rollouts").equals(readAt))
                 .as("a write from before the migration still hits")
                 .isEqualTo(cause != StatusCause.OPERATOR_PAUSE);

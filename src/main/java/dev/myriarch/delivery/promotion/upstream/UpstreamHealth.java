@@ -5,7 +5,7 @@ import dev.myriarch.delivery.promotion.PromotionStore.Agents;
 import dev.myriarch.delivery.promotion.Upstream.Condition;
 import dev.myriarch.delivery.promotion.Upstream.Health;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
-import dev.myriarch.delivery.rollout.EphemeralNote;
+import dev.myriarch.delivery.rollout.FleetNotes;
 import dev.myriarch.delivery.rollout.RevisionVerdict;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
@@ -78,7 +78,7 @@ record UpstreamHealth(
                     store.unhealthy(fleet.name(), since));
         }
         List<PromotionStore.LostHost> lost =
-                EphemeralNote.isEphemeral(fleet) ? List.of() : store.lost(fleet.name(), since);
+                FleetNotes.isEphemeral(fleet) ? List.of() : store.lost(fleet.name(), since);
         if (lost.isEmpty()) {
             return health(agents, reports, analyzed);
         }

@@ -50,7 +50,7 @@ record EvidenceBodies(
         return RolloutEvidenceDto.withRolloutId(rollout.id().uuid())
                 .kind(change.kind().released().text())
                 .hostPackage(RolloutBodies.hostPackage(rollout))
-                .description(present(VersionNotes.description(rollout)))
+                .description(present(VersionNotes.of(rollout).description()))
                 .fleetName(change.fleet())
                 .fromRef(present(change.from()))
                 .toRef(change.to())

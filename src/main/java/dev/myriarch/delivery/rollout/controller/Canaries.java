@@ -69,7 +69,7 @@ public record Canaries(
             AgentView agent = each.candidate().agent();
             BacklogRules.guardedCatchUp(goal, agent, each.target())
                     .map(restart ->
-                            new Planned(restart, BacklogRules.returned(goal.annotations(), agent)))
+                            new Planned(restart, BacklogRules.returned(goal.notes(), agent)))
                     .ifPresent(planned -> restarts.put(agent.id(), planned));
         }
         return Backlogs.of(restarts, flows::find, rendered);

@@ -1,23 +1,22 @@
 package dev.myriarch.delivery.rollout.controller;
 
-import dev.myriarch.delivery.rollout.DataFlowNotes;
-import dev.myriarch.delivery.rollout.EphemeralNote;
-import dev.myriarch.delivery.rollout.KeptChangeNote;
+import dev.myriarch.delivery.rollout.FleetNotes;
+import dev.myriarch.delivery.rollout.RolloutAuthors;
 import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.decision.FleetView;
-import dev.myriarch.delivery.rollout.engine.SeparateApproverRule;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.lib.base.Value;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -49,21 +48,23 @@ record FleetGoals(RolloutRunner.Stores stores, String serverTimezone) {
                 pin.request().by(),
                 pin.request().reason(),
                 expedited ? policy.expedited() : policy,
-                RolloutPurpose.annotate(
-                        fleetNotes(current, fleet),
-                        previous(current, fleet, pin.revision()),
-                        expedited));
+                fleetNotes(current, fleet)
+                        .withIf(expedited, RolloutFlag.EXPEDITED)
+                        .withPlan(plan ->
+                                plan.withRevisions(
+                                        previous(current, fleet, pin.revision()),
+                                        Optional.empty())));
     }
 
     /** The revision that a pinned fleet runs decides whether its collectors report. */
-    Value.Mapping fleetNotes(Snapshot current, Fleet fleet) {
-        return DataFlowNotes.annotate(
-                EphemeralNote.annotate(Value.emptyMapping(), fleet),
+    RolloutNotes fleetNotes(Snapshot current, Fleet fleet) {
+        Fleet running =
                 stores.revisions()
                         .before(current)
                         .assigned(fleet)
                         .map(FleetSource::fleet)
-                        .orElse(fleet));
+                        .orElse(fleet);
+        return RolloutNotes.NONE.with(FleetNotes.of(fleet, running));
     }
 
     /** The fleet in its promoted revision, or else in the active one. */
@@ -77,37 +78,39 @@ record FleetGoals(RolloutRunner.Stores stores, String serverTimezone) {
     }
 
     /** Whether collectors report depends on the revision that the fleet follows. */
-    Value.Mapping withDataFlow(Value.Mapping annotations, Snapshot current, Fleet fleet) {
-        return DataFlowNotes.annotate(annotations, source(current, fleet).fleet());
+    FleetNotes following(Snapshot current, Fleet fleet) {
+        return FleetNotes.of(fleet, source(current, fleet).fleet());
     }
 
-    private String previous(Snapshot current, Fleet fleet, String next) {
-        return stores.revisions().of(current, fleet.name()).replacedBy(next).orElse("");
+    private Optional<String> previous(Snapshot current, Fleet fleet, String next) {
+        return stores.revisions()
+                .of(current, fleet.name())
+                .replacedBy(next)
+                .filter(each -> !each.isEmpty());
     }
 
     private FleetView.Goal goalOfGit(Snapshot current, Fleet fleet) {
         String revision = current.revisionOf(fleet.name());
-        Value.Mapping authors = annotations(fleet.name(), RolloutKind.CONFIG, revision);
-        Value.Mapping notes =
-                withKeptChange(EphemeralNote.annotate(authors, fleet), current, fleet);
+        RolloutAuthors authors = authors(fleet.name(), RolloutKind.CONFIG, revision);
+        RolloutNotes notes =
+                RolloutNotes.NONE
+                        .with(authors)
+                        .with(following(current, fleet))
+                        .withIf(isWithdrawal(current, fleet), RolloutFlag.WITHDRAWAL)
+                        .withPlan(plan ->
+                                plan.withRevisions(
+                                        previous(current, fleet, revision),
+                                        keptRevision(current, fleet)));
         return new FleetView.Goal(
                 "",
                 revision,
                 RolloutOrigin.GITOPS,
                 RolloutRunner.GITOPS,
-                SeparateApproverRule.followsUnpin(authors)
+                authors.unpinnedBy().isPresent()
                         ? "an operator unpinned the fleet, so this rollout may include the undone change"
                         : "",
                 policy(current, fleet.updates().configPolicy(), RolloutKind.CONFIG),
-                RolloutPurpose.annotate(
-                        withDataFlow(
-                                isWithdrawal(current, fleet)
-                                        ? RolloutFlag.WITHDRAWAL.annotate(notes)
-                                        : notes,
-                                current,
-                                fleet),
-                        previous(current, fleet, revision),
-                        false));
+                notes);
     }
 
     private boolean isWithdrawal(Snapshot current, Fleet fleet) {
@@ -122,7 +125,7 @@ record FleetGoals(RolloutRunner.Stores stores, String serverTimezone) {
         return !started.isEmpty() && stores.withdrawals().includeAny(fleet.name(), started);
     }
 
-    private Value.Mapping withKeptChange(Value.Mapping annotations, Snapshot current, Fleet fleet) {
+    private Optional<String> keptRevision(Snapshot current, Fleet fleet) {
         var entries = stores.revisions().of(current, fleet.name()).afterGoodRevisionFirstRan();
         return entries.reversed().stream()
                 .filter(entry -> !entry.revision().equals(current.revisionOf(fleet.name())))
@@ -134,13 +137,12 @@ record FleetGoals(RolloutRunner.Stores stores, String serverTimezone) {
                                 .stream())
                 .filter(earlier -> earlier.counts().of(TargetStatus.SUCCEEDED) > 0)
                 .findFirst()
-                .map(earlier -> KeptChangeNote.annotate(annotations, earlier.change().to()))
-                .orElse(annotations);
+                .map(earlier -> earlier.change().to());
     }
 
     /** Who wrote the commits that the rollout follows from. */
-    Value.Mapping annotations(String fleet, RolloutKind kind, String revision) {
-        return stores.authors().annotations(fleet, kind, revision);
+    RolloutAuthors authors(String fleet, RolloutKind kind, String revision) {
+        return stores.authors().of(fleet, kind, revision);
     }
 
     /** The policy of this name, or the built-in one. */

@@ -70,7 +70,7 @@ record MovedTargets(MovedAgents moved, Snapshot active, FleetView view) {
                         set.expected(),
                         set.currentWave(),
                         set.wakeAt(),
-                        RolloutFlag.MOVED_AGENTS.annotate(set.annotations()))
+                        set.notes().with(RolloutFlag.MOVED_AGENTS))
                 : step;
     }
 
@@ -80,7 +80,7 @@ record MovedTargets(MovedAgents moved, Snapshot active, FleetView view) {
                 rollout.change(),
                 rollout.request(),
                 rollout.policy(),
-                RolloutFlag.MOVED_AGENTS.annotate(rollout.annotations()),
+                rollout.notes().with(RolloutFlag.MOVED_AGENTS),
                 rollout.state(),
                 rollout.waves());
     }

@@ -301,10 +301,7 @@ final class RolloutReconciler {
         Rollout.State state = rollout.state();
         var wake =
                 new RolloutChange.SetProgress(
-                        state.status(),
-                        state.currentWave(),
-                        decision.wakeAt(),
-                        rollout.annotations());
+                        state.status(), state.currentWave(), decision.wakeAt(), rollout.notes());
         boolean isBetweenRounds =
                 view.checksDataFlow()
                         && state.status() != RolloutStatus.ROLLING_BACK

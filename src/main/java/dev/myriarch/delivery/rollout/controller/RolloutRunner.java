@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.controller;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutAuthors;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStore;
@@ -18,7 +19,6 @@ import dev.myriarch.delivery.rollout.decision.RolloutViews;
 import dev.myriarch.delivery.rollout.engine.ActionRecord;
 import dev.myriarch.delivery.rollout.engine.ActionRules;
 import dev.myriarch.delivery.rollout.engine.RolloutDecider;
-import dev.myriarch.delivery.rollout.engine.SeparateApproverRule;
 import dev.myriarch.delivery.rollout.plan.FreezeUpdates;
 import dev.myriarch.fleet.assignment.MovedAgents;
 import dev.myriarch.fleet.assignment.RevisionCache;
@@ -28,7 +28,6 @@ import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.audit.AuditEvent;
 import dev.myriarch.platform.cluster.EventBus;
 import dev.myriarch.platform.domain.AgentId;
@@ -106,8 +105,8 @@ public final class RolloutRunner {
     /** Finds the authors of commits. */
     @FunctionalInterface
     public interface CommitAuthors {
-        /** The annotations for {@link SeparateApproverRule} of a rollout that starts now. */
-        Value.Mapping annotations(String fleet, RolloutKind kind, String revision);
+        /** Of a rollout that starts now. */
+        RolloutAuthors of(String fleet, RolloutKind kind, String revision);
     }
 
     /**

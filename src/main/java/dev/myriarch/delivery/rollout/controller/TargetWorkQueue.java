@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.controller;
 
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetCounts;
@@ -94,7 +95,7 @@ public final class TargetWorkQueue {
             List<WaveStatus> waves,
             boolean awaitsAgent,
             Value.Mapping policy,
-            Value.Mapping annotations,
+            RolloutNotes notes,
             Optional<StartPermit> release,
             Surroundings around,
             Map<TargetStatus, Integer> counts) {
@@ -111,7 +112,7 @@ public final class TargetWorkQueue {
                     rollout.waves().stream().map(Rollout.Wave::status).toList(),
                     WaveSteps.awaitsAgent(new RolloutDraft(view, rollout.state().updatedAt())),
                     rollout.policy(),
-                    rollout.annotations(),
+                    rollout.notes(),
                     rollout.analysis().map(Analysis::release),
                     view.surroundings()
                             .withBusyExecutor()

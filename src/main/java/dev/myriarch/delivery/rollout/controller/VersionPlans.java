@@ -1,10 +1,10 @@
 package dev.myriarch.delivery.rollout.controller;
 
-import dev.myriarch.delivery.rollout.EphemeralNote;
 import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
@@ -31,7 +31,6 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.lib.base.SemanticVersion;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Duration;
 import java.time.Instant;
@@ -291,37 +290,22 @@ public final class VersionPlans {
 
     /** Only a new rollout needs them. */
     private Goal withAuthors(String fleet, Goal goal) {
-        String revision = VersionNotes.of(goal.annotations()).commit();
-        Map<String, Value> entries =
-                new LinkedHashMap<>(
-                        planning.goals()
-                                .annotations(fleet, RolloutKind.VERSION, revision)
-                                .entries());
-        entries.putAll(goal.annotations().entries());
-        return new Goal(
-                goal.from(),
-                goal.to(),
-                goal.origin(),
-                goal.by(),
-                goal.reason(),
-                goal.policy(),
-                new Value.Mapping(entries));
+        String revision = goal.notes().version().commit();
+        return goal.with(
+                goal.notes().with(planning.goals().authors(fleet, RolloutKind.VERSION, revision)));
     }
 
     private boolean isGateReady(FleetView view) {
         return view.goal()
                 .map(goal ->
-                        choices.gate()
-                                .isReady(
-                                        VersionNotes.of(goal.annotations()).distribution(),
-                                        goal.to()))
+                        choices.gate().isReady(goal.notes().version().distribution(), goal.to()))
                 .orElse(true);
     }
 
     /** While the live rollout brings the wanted version, only agents without a target matter. */
     private List<FleetView.Candidate> candidates(
             String fleet, Goal goal, Optional<RolloutView> live, boolean isDue) {
-        String distribution = VersionNotes.of(goal.annotations()).distribution();
+        String distribution = goal.notes().version().distribution();
         Optional<RolloutId> covering =
                 live.map(RolloutView::rollout)
                         .filter(rollout ->
@@ -407,39 +391,22 @@ public final class VersionPlans {
                 choice.map(VersionSelection.Choice::by).orElse(RolloutRunner.GITOPS),
                 choice.map(VersionSelection.Choice::reason).orElse(""),
                 planning.goals().policy(current, policy, RolloutKind.VERSION),
-                planning.goals()
-                        .withDataFlow(
-                                EphemeralNote.annotate(annotations(current, fleet, choice), fleet),
-                                current,
-                                fleet));
+                RolloutNotes.NONE
+                        .with(notes(current, fleet))
+                        .with(planning.goals().following(current, fleet)));
     }
 
-    /** What the executor is given stays the same for the whole rollout. */
-    private Value.Mapping annotations(
-            Snapshot current, Fleet fleet, Optional<VersionSelection.Choice> choice) {
-        Map<String, Value> entries = new LinkedHashMap<>();
-        entries.put(VersionNotes.EXECUTOR, Value.of(fleet.updates().executor().text()));
-        fleet.updates()
-                .executorReference()
-                .ifPresent(name -> entries.put(VersionNotes.EXECUTOR_REFERENCE, Value.of(name)));
-        entries.put(VersionNotes.DISTRIBUTION, Value.of(fleet.collector().distribution()));
+    private VersionNotes notes(Snapshot current, Fleet fleet) {
         List<String> names = distributions.getOrDefault(fleet.name(), List.of());
         // A merge request changes an image tag, never the image.
-        if (names.size() > 1 && fleet.updates().executor() != Fleet.UpdateExecutor.GITOPS_PR) {
-            entries.put(
-                    VersionNotes.PREVIOUS_DISTRIBUTIONS,
-                    Value.of(String.join(",", names.subList(1, names.size()))));
-        }
-        entries.put(VersionNotes.PARAMETERS, fleet.updates().parameters());
-        entries.put(VersionNotes.COMMIT, Value.of(current.revisionOf(fleet.name())));
-        choice.ifPresent(each ->
-                entries.put(
-                        VersionNotes.SELECTION,
-                        Value.ofTexts(
-                                Map.of(
-                                        "selectedBy", each.by(),
-                                        "selectedAt", each.at().toString(),
-                                        "reason", each.reason()))));
-        return new Value.Mapping(entries);
+        boolean canMove = fleet.updates().executor() != Fleet.UpdateExecutor.GITOPS_PR;
+        return new VersionNotes(
+                fleet.updates().executor().text(),
+                fleet.updates().executorReference().orElse(""),
+                fleet.collector().distribution(),
+                fleet.updates().parameters(),
+                current.revisionOf(fleet.name()),
+                canMove ? names.stream().skip(1).toList() : List.of(),
+                "");
     }
 }

@@ -2,10 +2,12 @@ package dev.myriarch.delivery.rollout.decision;
 
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Observations;
+import dev.myriarch.delivery.rollout.OperatorOverride;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange.NoteRestarts.Restarted;
 import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
@@ -13,7 +15,6 @@ import dev.myriarch.delivery.rollout.VersionNotes;
 import dev.myriarch.delivery.rollout.backlog.Backlog;
 import dev.myriarch.delivery.rollout.backlog.ExporterWait;
 import dev.myriarch.delivery.rollout.backlog.Restart;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,8 +24,6 @@ import java.util.Optional;
  * checked for lost data. Pure.
  */
 public final class BacklogRules {
-    /** Annotation of a rollout in which an operator has overridden both waits. */
-    public static final String OVERRIDE = "backlogOverride";
 
     private BacklogRules() {}
 
@@ -39,7 +38,7 @@ public final class BacklogRules {
     }
 
     public static boolean isOverridden(Rollout rollout) {
-        return rollout.annotations().entries().containsKey(OVERRIDE);
+        return rollout.notes().has(OperatorOverride.Kind.BACKLOG);
     }
 
     /** The restart that a target is about to get; empty if no backlog can delay it. */
@@ -56,7 +55,7 @@ public final class BacklogRules {
         RolloutTarget.Refs refs = target.refs();
 
         if (!rollout.isRestart()
-                && (isGitRevert(refs, rollout.annotations())
+                && (isGitRevert(refs, rollout.notes())
                         || TargetRefMatcher.has(rollout.change().kind(), agent, refs.to()))) {
             return Optional.empty();
         }
@@ -73,28 +72,29 @@ public final class BacklogRules {
      * then equal. A withdrawn promotion does not count: no user requested it, and its cause may be
      * the outage that filled the queue.
      */
-    private static boolean isGitRevert(RolloutTarget.Refs refs, Value.Mapping annotations) {
-        return refs.from().equals(refs.to()) && !RolloutFlag.WITHDRAWAL.isIn(annotations);
+    private static boolean isGitRevert(RolloutTarget.Refs refs, RolloutNotes notes) {
+        return refs.from().equals(refs.to()) && !notes.has(RolloutFlag.WITHDRAWAL);
     }
 
     /** Whether the agent has missed a revert of the fleet or in Git. */
     public static boolean isRevert(FleetView.Goal goal, MissedTarget missed) {
         return goal.purpose() == RolloutPurpose.REVERT
                 || missed.isRevert()
-                || isGitRevert(missed.refs(), goal.annotations());
+                || isGitRevert(missed.refs(), goal.notes());
     }
 
     /** The agent's return, unless it had the time to report before the rollout was created. */
     public static Optional<Backlog.Return> returned(Rollout rollout, AgentView agent) {
-        return returned(rollout.annotations(), agent)
+        return returned(rollout.notes(), agent)
                 .filter(each -> each.deadline().isAfter(rollout.request().createdAt()));
     }
 
     /**
-     * @param annotations of a rollout or a goal
+     * @param notes of a rollout or a goal
      */
-    public static Optional<Backlog.Return> returned(Value.Mapping annotations, AgentView agent) {
-        return DataFlowNotes.interval(annotations)
+    public static Optional<Backlog.Return> returned(RolloutNotes notes, AgentView agent) {
+        return notes.fleet()
+                .reportInterval()
                 .flatMap(interval ->
                         agent.history()
                                 .longGapEndedAt()
@@ -105,7 +105,7 @@ public final class BacklogRules {
     public static Optional<Restart> guardedCatchUp(
             FleetView.Goal goal, AgentView agent, MissedTarget missed) {
         String desired = desired(agent);
-        return DataFlowNotes.interval(goal.annotations()).isEmpty()
+        return goal.notes().fleet().reportInterval().isEmpty()
                         || isRevert(goal, missed)
                         || desired.isEmpty()
                         || TargetRefMatcher.has(RolloutKind.CONFIG, agent, missed.refs().to())

@@ -8,13 +8,10 @@ import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.VersionNotes;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -67,17 +64,12 @@ public interface ConfigGate {
         }
     }
 
-    /** Annotation of a rollout that was held up. */
-    String ANNOTATION = "configGate";
-
-    /** How many the message lists; the others are in the annotation. */
+    /** How many the message lists; the others are in the rollout's notes. */
     int MAX_LISTED = 5;
 
     /** Whether it is held up, and nobody has decided to go on. */
     static boolean isHeld(Rollout rollout) {
-        return rollout.annotations().entries().get(ANNOTATION)
-                        instanceof Value.Mapping(Map<String, Value> entries)
-                && !entries.containsKey("by");
+        return !rollout.notes().pause().rejections().isEmpty();
     }
 
     /** A plan whose new rollout begins paused when the configurations do not fit. */
@@ -134,8 +126,7 @@ public interface ConfigGate {
     /** What follows when the configurations of a rollout that is held up are looked at again. */
     static Optional<Change> again(Rollout rollout, Fit fit, Instant now) {
         if (fit.issues().isEmpty()) {
-            Map<String, Value> rest = new LinkedHashMap<>(rollout.annotations().entries());
-            rest.remove(ANNOTATION);
+
             String text =
                     "the configurations are now compatible with %s"
                             .formatted(VersionNotes.target(rollout));
@@ -149,11 +140,13 @@ public interface ConfigGate {
                                             RolloutStatus.RUNNING,
                                             rollout.state().currentWave(),
                                             Optional.of(now),
-                                            new Value.Mapping(rest)),
+                                            rollout.notes()
+                                                    .withPause(pause ->
+                                                            pause.withRejections(List.of()))),
                                     new RolloutChange.AddEvent(
                                             RolloutEvent.bySystem(now, "resumed", text)))));
         }
-        return issues(fit.issues()).equals(rollout.annotations().entries().get(ANNOTATION))
+        return fit.issues().equals(rollout.notes().pause().rejections())
                 ? Optional.empty()
                 : Optional.of(change(rollout, hold(rollout, fit.issues(), now)));
     }
@@ -163,8 +156,7 @@ public interface ConfigGate {
     }
 
     private static List<RolloutChange> hold(Rollout rollout, List<String> issues, Instant now) {
-        Map<String, Value> annotations = new LinkedHashMap<>(rollout.annotations().entries());
-        annotations.put(ANNOTATION, issues(issues));
+
         String text = text(rollout, issues);
         return List.of(
                 new RolloutChange.SetStatus(rollout.state().status(), RolloutStatus.PAUSED, text),
@@ -172,16 +164,8 @@ public interface ConfigGate {
                         RolloutStatus.PAUSED,
                         rollout.state().currentWave(),
                         Optional.empty(),
-                        new Value.Mapping(annotations)),
+                        rollout.notes().withPause(pause -> pause.withRejections(issues))),
                 new RolloutChange.AddEvent(RolloutEvent.bySystem(now, "paused", text)));
-    }
-
-    private static Value.Mapping issues(List<String> issues) {
-        return new Value.Mapping(
-                Map.of(
-                        "issues",
-                        new Value.Sequence(
-                                issues.stream().map(Value::of).map(Value.class::cast).toList())));
     }
 
     private static String text(Rollout rollout, List<String> issues) {

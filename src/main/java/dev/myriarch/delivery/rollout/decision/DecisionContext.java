@@ -1,14 +1,13 @@
 package dev.myriarch.delivery.rollout.decision;
 
+import dev.myriarch.delivery.rollout.OperatorOverride;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
-import dev.myriarch.delivery.rollout.VersionNotes;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.delivery.rollout.policy.StartTimes;
 import dev.myriarch.delivery.rollout.policy.StartTimes.StartTime;
 import dev.myriarch.delivery.rollout.policy.Zones;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -22,11 +21,6 @@ import java.util.Optional;
  * time zone. Confined to that decision.
  */
 public final class DecisionContext {
-
-    /** Annotation of a rollout for which an operator has lifted the freezes. */
-    public static final String FREEZE_OVERRIDE = "freezeOverride";
-
-    private static final Value UPDATER = Value.of("updater");
 
     private final RolloutView view;
     private final Instant now;
@@ -42,17 +36,13 @@ public final class DecisionContext {
         this.needsUpdater =
                 kind().isHostPackage()
                         || (kind() == RolloutKind.VERSION
-                                && UPDATER.equals(
-                                        rollout()
-                                                .annotations()
-                                                .entries()
-                                                .get(VersionNotes.EXECUTOR)));
+                                && rollout().notes().version().usesUpdater());
         this.freezes = freezes(rollout(), policy());
     }
 
     /** Freezes that hold for the rollout. */
     public static List<Freeze> freezes(Rollout rollout, PolicySnapshot policy) {
-        return rollout.annotations().entries().containsKey(FREEZE_OVERRIDE)
+        return rollout.notes().has(OperatorOverride.Kind.FREEZE)
                 ? List.of()
                 : policy.gates().freezes();
     }

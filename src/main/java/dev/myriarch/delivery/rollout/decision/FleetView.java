@@ -2,12 +2,12 @@ package dev.myriarch.delivery.rollout.decision;
 
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStore.LatestTarget;
 import dev.myriarch.delivery.rollout.analysis.scope.CanaryChoice;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import java.util.List;
 import java.util.Map;
@@ -165,7 +165,7 @@ public record FleetView(
      * @param origin who wants it
      * @param by reference of a principal, or {@code gitops}
      * @param reason given with a choice in the UI, may be empty
-     * @param annotations kept with the rollout; {@code executor} names the executor of versions
+     * @param notes kept with the rollout
      */
     public record Goal(
             RolloutPurpose purpose,
@@ -175,7 +175,7 @@ public record FleetView(
             String by,
             String reason,
             PolicySnapshot policy,
-            Value.Mapping annotations) {
+            RolloutNotes notes) {
         public Goal {
             Objects.requireNonNull(from, "from");
             Objects.requireNonNull(to, "to");
@@ -183,7 +183,11 @@ public record FleetView(
             Objects.requireNonNull(by, "by");
             Objects.requireNonNull(reason, "reason");
             Objects.requireNonNull(policy, "policy");
-            Objects.requireNonNull(annotations, "annotations");
+            Objects.requireNonNull(notes, "notes");
+        }
+
+        public Goal with(RolloutNotes next) {
+            return new Goal(purpose, from, to, origin, by, reason, policy, next);
         }
 
         /** Of a change. */
@@ -194,8 +198,8 @@ public record FleetView(
                 String by,
                 String reason,
                 PolicySnapshot policy,
-                Value.Mapping annotations) {
-            this(RolloutPurpose.CHANGE, from, to, origin, by, reason, policy, annotations);
+                RolloutNotes notes) {
+            this(RolloutPurpose.CHANGE, from, to, origin, by, reason, policy, notes);
         }
     }
 

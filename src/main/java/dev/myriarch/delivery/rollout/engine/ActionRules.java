@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.engine;
 
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.OperatorOverride;
 import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -11,7 +12,6 @@ import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.decision.BacklogRules;
 import dev.myriarch.delivery.rollout.decision.ConfigGate;
-import dev.myriarch.delivery.rollout.decision.DecisionContext;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.FindingTexts;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
@@ -139,7 +139,7 @@ public final class ActionRules {
         if (view.policy().gates().freezes().isEmpty()) {
             return Optional.of("the rollout's policy has no freezes");
         }
-        return view.rollout().annotations().entries().containsKey(DecisionContext.FREEZE_OVERRIDE)
+        return view.rollout().notes().has(OperatorOverride.Kind.FREEZE)
                 ? Optional.of("the freezes are already overridden")
                 : Optional.empty();
     }

@@ -33,7 +33,6 @@ import dev.myriarch.delivery.rollout.flow.ByteChange;
 import dev.myriarch.delivery.rollout.flow.TargetFlow;
 import dev.myriarch.delivery.rollout.flow.WaveFlow;
 import dev.myriarch.lib.base.Plural;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,9 +58,6 @@ final class AnalysisSteps {
 
     /** By then a rolled-back agent has enough new reports, or those of the failure are stale. */
     private static final int NEW_BASELINE_INTERVALS = 6;
-
-    /** Annotation: the IDs of the findings for which the analysis, and nothing else, has paused. */
-    private static final String PAUSED_FOR = "pausedForFindings";
 
     private static final Set<RolloutStatus> ACTIVE =
             EnumSet.of(RolloutStatus.RUNNING, RolloutStatus.WAITING_APPROVAL, RolloutStatus.PAUSED);
@@ -154,14 +150,13 @@ final class AnalysisSteps {
                                 .isPresent();
         if ((draft.status() == RolloutStatus.COMPLETED || isLongAborted)
                 && draft.context().checksDataFlow()) {
-            draft.annotate(
-                    DataFlowNotes.COMPLETIONS,
-                    Value.ofTexts(
-                            Stream.concat(
-                                            DataFlowNotes.earlierCompletions(rollout).stream(),
-                                            rollout.state().finishedAt().stream())
-                                    .map(Instant::toString)
-                                    .toList()));
+            List<Instant> completions =
+                    Stream.concat(
+                                    DataFlowNotes.earlierCompletions(rollout).stream(),
+                                    rollout.state().finishedAt().stream())
+                            .toList();
+            draft.note(
+                    notes -> notes.withProgress(each -> each.withEarlierCompletions(completions)));
         }
     }
 
@@ -399,7 +394,7 @@ final class AnalysisSteps {
         List<CheckFinding> open = pausing(draft);
         if (!open.isEmpty()) {
             ForwardPass.pause(draft, FindingTexts.inWave(draft.context().rollout(), open));
-            draft.annotate(PAUSED_FOR, Value.ofTexts(ids(open)));
+            notePausing(draft, ids(open));
         }
         return !open.isEmpty();
     }
@@ -409,13 +404,13 @@ final class AnalysisSteps {
      * failure in the meantime is for the failure threshold, which the same tick applies.
      */
     static void followPause(RolloutDraft draft) {
-        List<String> named = draft.context().rollout().annotations().at(PAUSED_FOR).textsOrEmpty();
+        List<String> named = draft.context().rollout().notes().pause().findings();
         if (named.isEmpty()) {
             return;
         }
         List<CheckFinding> open = pausing(draft);
         if (draft.status() != RolloutStatus.PAUSED || ForwardPass.failedWave(draft).isPresent()) {
-            draft.annotate(PAUSED_FOR, Value.emptySequence());
+            notePausing(draft, List.of());
             ForwardPass.stops(draft);
         } else if (open.isEmpty()) {
             resume(draft, "resumed: no finding is open any more");
@@ -427,24 +422,28 @@ final class AnalysisSteps {
                     "paused",
                     "warning",
                     FindingTexts.inWave(draft.context().rollout(), open));
-            draft.annotate(PAUSED_FOR, Value.ofTexts(ids(open)));
+            notePausing(draft, ids(open));
         }
     }
 
     /** Whether the pause ends automatically with the last finding. */
     static boolean isPausedForFindings(Rollout rollout) {
-        return !rollout.annotations().at(PAUSED_FOR).textsOrEmpty().isEmpty();
+        return !rollout.notes().pause().findings().isEmpty();
     }
 
     /** An operator has paused, so only an operator resumes. */
     static void keepPause(RolloutDraft draft) {
         if (isPausedForFindings(draft.context().rollout())) {
-            draft.annotate(PAUSED_FOR, Value.emptySequence());
+            notePausing(draft, List.of());
         }
     }
 
+    private static void notePausing(RolloutDraft draft, List<String> findings) {
+        draft.note(notes -> notes.withPause(pause -> pause.withFindings(findings)));
+    }
+
     private static void resume(RolloutDraft draft, String text) {
-        draft.annotate(PAUSED_FOR, Value.emptySequence());
+        notePausing(draft, List.of());
         draft.set(RolloutStatus.RUNNING, "resumed", "info", text);
     }
 

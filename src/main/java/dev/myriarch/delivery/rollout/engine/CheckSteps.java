@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.engine;
 
 import dev.myriarch.delivery.rollout.CheckState;
 import dev.myriarch.delivery.rollout.CheckState.Standing;
+import dev.myriarch.delivery.rollout.ProgressNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutStatus;
@@ -14,7 +15,6 @@ import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Question;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.WaveCheck;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,9 +30,6 @@ import java.util.stream.IntStream;
 public final class CheckSteps {
     /** An answer that is not there by then is lost, and somebody has to ask again. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-
-    /** Annotation: the wave and the start of the checks whose missing result was last notified. */
-    private static final String NOTIFIED = "checkNotified";
 
     private CheckSteps() {}
 
@@ -142,13 +139,13 @@ public final class CheckSteps {
     /** A check without a result never fails, so nobody would hear that the wave waits. */
     private static void notifyIfOverdue(
             RolloutDraft draft, int index, WaveCheck check, CheckState state) {
-        Value attempt = Value.of(index + " " + state.since());
+        var attempt = new ProgressNotes.CheckAttempt(index, state.since());
         if (!state.isUnanswered(check)
                 || draft.context().now().isBefore(state.timeoutAt(check))
-                || draft.annotation(NOTIFIED).equals(attempt)) {
+                || draft.notes().progress().notifiedCheck().equals(Optional.of(attempt))) {
             return;
         }
-        draft.annotate(NOTIFIED, attempt);
+        draft.note(notes -> notes.withProgress(each -> each.withNotifiedCheck(attempt)));
         draft.notify(
                 "rollout.stuck",
                 "check %s in %s has no result after its timeout: %s"

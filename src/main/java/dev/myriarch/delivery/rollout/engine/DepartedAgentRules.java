@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.engine;
 
-import dev.myriarch.delivery.rollout.EphemeralNote;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetReason;
@@ -45,7 +44,10 @@ final class DepartedAgentRules {
             return Optional.empty();
         }
         Instant left = agent.link().since();
-        return EphemeralNote.retention(context.rollout())
+        return context.rollout()
+                .notes()
+                .fleet()
+                .offlineRetention()
                 .map(retention -> left.plus(retention).plus(DELETION_DELAY))
                 .filter(context.now()::isBefore)
                 .map(until -> new Verdict.Hold(Code.OFFLINE, left, until));

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.engine;
 
 import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.OperatorOverride;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -11,20 +12,16 @@ import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
-import dev.myriarch.delivery.rollout.decision.BacklogRules;
 import dev.myriarch.delivery.rollout.decision.ConfigGate;
 import dev.myriarch.delivery.rollout.decision.Decision;
-import dev.myriarch.delivery.rollout.decision.DecisionContext;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent.Requested;
 import dev.myriarch.delivery.rollout.decision.Retry;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.TargetView;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +45,8 @@ public final class OperatorSteps {
         }
         RolloutDraft draft = new RolloutDraft(view, now).by(request.by());
         if (goesOn(request.action()) && ConfigGate.isHeld(view.rollout())) {
-            draft.annotate(ConfigGate.ANNOTATION, decision(request, now));
+            override(draft, OperatorOverride.Kind.CONFIG_GATE, request);
+            draft.note(notes -> notes.withPause(pause -> pause.withRejections(List.of())));
         }
         switch (request.action()) {
             case PAUSE -> pause(draft, text("paused", request));
@@ -77,16 +75,14 @@ public final class OperatorSteps {
     }
 
     /** Records the person who overrode a rule, to be stored with the rollout. */
-    private static Value.Mapping decision(Requested request, Instant now) {
-        Map<String, Value> entry = new LinkedHashMap<>();
-        entry.put("by", Value.of(request.by()));
-        entry.put("at", Value.of(now.toString()));
-        entry.put("reason", Value.of(request.reason()));
-        return new Value.Mapping(entry);
+    private static void override(
+            RolloutDraft draft, OperatorOverride.Kind kind, Requested request) {
+        var override = new OperatorOverride(request.by(), draft.context().now(), request.reason());
+        draft.note(notes -> notes.with(kind, override));
     }
 
     private static void overrideFreeze(RolloutDraft draft, Requested request) {
-        draft.annotate(DecisionContext.FREEZE_OVERRIDE, decision(request, draft.context().now()));
+        override(draft, OperatorOverride.Kind.FREEZE, request);
         draft.event(
                 "freeze_overridden",
                 "warning",
@@ -96,7 +92,7 @@ public final class OperatorSteps {
     }
 
     private static void overrideBacklog(RolloutDraft draft, Requested request) {
-        draft.annotate(BacklogRules.OVERRIDE, decision(request, draft.context().now()));
+        override(draft, OperatorOverride.Kind.BACKLOG, request);
         draft.event(
                 "backlog_overridden",
                 "warning",

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.engine;
 import dev.myriarch.delivery.rollout.KeptChangeNote;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.RolloutChange;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutTarget;
@@ -22,7 +23,6 @@ import dev.myriarch.delivery.rollout.decision.UnloadedTargetSummary;
 import dev.myriarch.delivery.rollout.decision.Verdict;
 import dev.myriarch.delivery.rollout.decision.Verdict.Becomes;
 import dev.myriarch.delivery.rollout.decision.Verdict.Hold;
-import dev.myriarch.lib.base.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,8 +35,6 @@ import java.util.Optional;
  * rollout that did not prove its change, gets its previous configuration or version.
  */
 public final class RollbackPass {
-    /** Annotation: the rollback has skipped an agent for lack of an earlier configuration. */
-    private static final String NOT_ROLLED_BACK = "notRolledBack";
 
     private RollbackPass() {}
 
@@ -143,7 +141,7 @@ public final class RollbackPass {
         if (next.state().reason().equals(TargetReason.NOTHING_BEFORE.text())
                 && lacksEarlierConfig(context, target, view.agent().orElseThrow())
                 && !hasSkipped(draft)) {
-            draft.annotate(NOT_ROLLED_BACK, Value.of(true));
+            draft.note(notes -> notes.with(RolloutFlag.NOT_ROLLED_BACK));
         }
         if (status == TargetStatus.SKIPPED || status == TargetStatus.CANCELLED) {
             return updated(draft, view, next);
@@ -236,7 +234,7 @@ public final class RollbackPass {
     }
 
     private static boolean hasSkipped(RolloutDraft draft) {
-        return draft.annotation(NOT_ROLLED_BACK).equals(Value.of(true));
+        return draft.notes().has(RolloutFlag.NOT_ROLLED_BACK);
     }
 
     private static RolloutTarget watch(RolloutDraft draft, TargetView view) {

@@ -6,6 +6,7 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutChange.NoteRestarts.Restarted;
 import dev.myriarch.delivery.rollout.RolloutEvent;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.RolloutTarget.State;
@@ -33,11 +34,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -57,7 +58,7 @@ public final class RolloutDraft {
     private final Set<AgentId> unproven = new HashSet<>();
     private final List<Restarted> restarted = new ArrayList<>();
     private String actor = RolloutEvent.SYSTEM;
-    private Value.Mapping annotations;
+    private RolloutNotes notes;
     private Optional<Analysis> analysis;
     private RolloutStatus status;
     private int currentWave;
@@ -69,7 +70,7 @@ public final class RolloutDraft {
         context = new DecisionContext(view, now);
         waves = view.rollout().waves().stream().map(wave -> new WaveDraft(wave, now)).toList();
         analysis = view.rollout().analysis();
-        annotations = view.rollout().annotations();
+        notes = view.rollout().notes();
         status = view.rollout().state().status();
         currentWave = view.rollout().state().currentWave();
     }
@@ -111,7 +112,7 @@ public final class RolloutDraft {
         changes.add(new RolloutChange.SetStatus(status, RolloutStatus.PAUSED, statusReason));
         status = RolloutStatus.PAUSED;
         reason = text;
-        annotations = StatusCause.OPERATOR_PAUSE.annotate(annotations, statusReason);
+        notes = StatusCause.OPERATOR_PAUSE.addTo(notes, statusReason);
         event(
                 "paused",
                 "info",
@@ -218,15 +219,13 @@ public final class RolloutDraft {
                                 context.now(), type, severity, wave, agent, actor, text, details)));
     }
 
-    Value annotation(String key) {
-        return annotations.at(key);
+    RolloutNotes notes() {
+        return notes;
     }
 
-    /** Something that stays with the rollout. */
-    void annotate(String key, Value value) {
-        Map<String, Value> entries = new LinkedHashMap<>(annotations.entries());
-        entries.put(key, value);
-        annotations = new Value.Mapping(entries);
+    /** Changes what stays with the rollout. */
+    void note(UnaryOperator<RolloutNotes> change) {
+        notes = change.apply(notes);
     }
 
     /**
@@ -332,9 +331,9 @@ public final class RolloutDraft {
         boolean moved =
                 currentWave != before.currentWave()
                         || (!isFollowedAtOnce && !wake.equals(before.wakeAt()))
-                        || !annotations.equals(context.rollout().annotations());
+                        || !notes.equals(context.rollout().notes());
         if (status.isLive() && moved) {
-            changes.add(new RolloutChange.SetProgress(status, currentWave, wake, annotations));
+            changes.add(new RolloutChange.SetProgress(status, currentWave, wake, notes));
         }
         if (changes.isEmpty() && effects.isEmpty()) {
             return Decision.nothing(wake, reason);

@@ -3,58 +3,23 @@ package dev.myriarch.delivery.rollout.engine;
 import dev.myriarch.delivery.rollout.AuthorAliases;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutAuthors;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
-import dev.myriarch.lib.base.Value;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Enforces separation of duties: if the policy requires it, the approver must not be the change's
  * author. An approver who cannot be distinguished from the author is rejected.
  */
 public final class SeparateApproverRule {
-    /**
-     * Annotation of a rollout of commits: the e-mail addresses of their authors, each in a line.
-     */
-    private static final String AUTHOR = "authorEmail";
-
-    /** Annotation: the principal whose unpin released what the rollout brings. */
-    private static final String UNPINNED_BY = "unpinnedBy";
-
-    /** Annotation: the principals who promoted the hotfixes of the revision, each in a line. */
-    private static final String HOTFIX_BY = "hotfixBy";
 
     /** How references of people begin. */
     private static final String USER = "user:";
 
     private SeparateApproverRule() {}
-
-    /**
-     * @param unpinnedBy empty for none
-     */
-    public static Value.Mapping annotations(Optional<String> authorEmails, String unpinnedBy) {
-        Map<String, String> entries = new TreeMap<>();
-        authorEmails.ifPresent(emails -> entries.put(AUTHOR, emails));
-        if (!unpinnedBy.isEmpty()) {
-            entries.put(UNPINNED_BY, unpinnedBy);
-        }
-        return Value.ofTexts(entries);
-    }
-
-    public static Value.Mapping withHotfixOperators(
-            Value.Mapping annotations, List<String> operators) {
-        Map<String, Value> entries = new TreeMap<>(annotations.entries());
-        entries.put(HOTFIX_BY, Value.of(String.join("\n", operators)));
-        return new Value.Mapping(entries);
-    }
-
-    public static boolean followsUnpin(Value.Mapping annotations) {
-        return annotations.entries().containsKey(UNPINNED_BY);
-    }
 
     public static boolean isPerson(String principal) {
         return principal.startsWith(USER);
@@ -72,25 +37,23 @@ public final class SeparateApproverRule {
                     ? refusal(request.createdBy(), person.reference())
                     : refusal(purpose, request.createdBy(), person.reference());
         }
-        if (view.rollout().annotations().at(HOTFIX_BY) instanceof Value.Text(String operators)) {
-            if (operators.lines().anyMatch(person.reference()::equals)) {
-                return Optional.of(
-                        "you promoted the hotfix, so the policy requires another person");
-            }
-            if (!operators.lines().allMatch(SeparateApproverRule::isPerson)) {
-                return Optional.of(
-                        "the policy requires another person, but a hotfix was promoted with a token: revert it, or promote a revision that contains it");
-            }
+        RolloutAuthors authors = view.rollout().notes().authors();
+        if (authors.hotfixBy().contains(person.reference())) {
+            return Optional.of("you promoted the hotfix, so the policy requires another person");
         }
-        if (view.rollout().annotations().at(UNPINNED_BY) instanceof Value.Text(String by)
-                && (by.equals(person.reference()) || !isPerson(by))) {
+        if (!authors.hotfixBy().stream().allMatch(SeparateApproverRule::isPerson)) {
             return Optional.of(
-                    isPerson(by)
+                    "the policy requires another person, but a hotfix was promoted with a token: revert it, or promote a revision that contains it");
+        }
+        Optional<String> unpinnedBy =
+                authors.unpinnedBy().filter(by -> by.equals(person.reference()) || !isPerson(by));
+        if (unpinnedBy.isPresent()) {
+            return Optional.of(
+                    isPerson(unpinnedBy.get())
                             ? "you unpinned the fleet, so the policy requires another person"
                             : "the policy requires another person, but the fleet was unpinned with a token: repeat the undo, then sign in and unpin it");
         }
-        if (!(view.rollout().annotations().entries().get(AUTHOR)
-                instanceof Value.Text(String authors))) {
+        if (!authors.areAllKnown()) {
             return Optional.of(
                     "the policy requires someone other than the author, but the author is unknown: the commit,"
                             + " or one synced with it, has no email address; abort the rollout and commit again");
@@ -100,8 +63,7 @@ public final class SeparateApproverRule {
                     "the policy requires someone other than the author, and you are signed in without a verified"
                             + " email address");
         }
-        return refusal(
-                view.surroundings().authors(), authors.lines().toList(), person.email().get());
+        return refusal(view.surroundings().authors(), authors.emails(), person.email().get());
     }
 
     private static Optional<String> refusal(

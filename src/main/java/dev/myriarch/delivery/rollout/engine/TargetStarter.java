@@ -16,13 +16,13 @@ import dev.myriarch.delivery.rollout.decision.Verdict;
 import dev.myriarch.delivery.rollout.decision.Verdict.Becomes;
 import dev.myriarch.delivery.rollout.decision.Verdict.Hold;
 import dev.myriarch.fleet.agent.ConfigFailure;
-import dev.myriarch.lib.base.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /**
@@ -31,9 +31,6 @@ import java.util.TreeMap;
  */
 public final class TargetStarter {
     private static final Duration LONG_BACKLOG_WAIT = Duration.ofMinutes(15);
-
-    /** Annotation: the last wave in which a long wait for a backlog was reported. */
-    private static final String BACKLOG_NOTIFIED = "backlogNotifiedWave";
 
     private final RolloutDraft draft;
     private final ConcurrencySlots slots;
@@ -127,9 +124,9 @@ public final class TargetStarter {
      * Once in each wave, for the first target whose backlog or exporter problem does not go away.
      */
     private void notifyOfLongWait(TargetView view, Hold hold) {
-        Value wave = Value.of(draft.currentWave());
+        int wave = draft.currentWave();
         if (draft.context().now().isBefore(hold.since().plus(LONG_BACKLOG_WAIT))
-                || draft.annotation(BACKLOG_NOTIFIED).equals(wave)) {
+                || draft.notes().progress().notifiedBacklogWave().equals(OptionalInt.of(wave))) {
             return;
         }
         String text =
@@ -138,7 +135,7 @@ public final class TargetStarter {
                                 hold.code() == Code.BACKLOG ? "a backlog" : "an exporter",
                                 LONG_BACKLOG_WAIT.toMinutes(),
                                 WaitingTexts.text(draft.context(), view, hold.code()));
-        draft.annotate(BACKLOG_NOTIFIED, wave);
+        draft.note(notes -> notes.withProgress(each -> each.withNotifiedBacklog(wave)));
         draft.event(
                 "backlog_awaited",
                 "warning",

@@ -4,14 +4,11 @@ import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
 import dev.myriarch.lib.base.Plural;
-import dev.myriarch.lib.base.Value;
 import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Rules for waves in which no agent succeeded. Such a wave says nothing in favour of a change. */
 final class UnprovenWaves {
-    /** Annotation: how many {@code unhealthy_before} targets an operator has seen and resumed. */
-    private static final String ACKNOWLEDGED = "acknowledgedUnhealthyBefore";
 
     private UnprovenWaves() {}
 
@@ -76,15 +73,13 @@ final class UnprovenWaves {
 
     private static void setAcknowledged(RolloutDraft draft, int targets) {
         if (targets != acknowledged(draft)) {
-            draft.annotate(ACKNOWLEDGED, Value.of(targets));
+            draft.note(
+                    notes -> notes.withProgress(each -> each.withAcknowledgedUnhealthy(targets)));
         }
     }
 
     private static int acknowledged(RolloutDraft draft) {
-        return draft.context().rollout().annotations().entries().get(ACKNOWLEDGED)
-                        instanceof Value.Int(var targets)
-                ? targets.intValue()
-                : 0;
+        return draft.context().rollout().notes().progress().acknowledgedUnhealthy();
     }
 
     private static int unhealthyBefore(RolloutDraft draft) {

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.engine;
 
-import dev.myriarch.delivery.rollout.CarriedApprovalNote;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.NewerVersionApproval;
 import dev.myriarch.delivery.rollout.OperatorPause;
@@ -281,7 +280,7 @@ final class WaitingTexts {
                         + NewerVersionApproval.why(rollout)
                         + whyApproval(rollout.waves(), wave)
                         + DataFlowNotes.whyUnchecked(rollout, wave)
-                        + CarriedApprovalNote.why(rollout, wave),
+                        + rollout.notes().plan().whyCarried(wave),
                 since,
                 Optional.empty(),
                 "an operator with the rollouts:operate permission approves it");

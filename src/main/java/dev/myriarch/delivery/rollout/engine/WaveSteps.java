@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.engine;
 
-import dev.myriarch.delivery.rollout.CarriedApprovalNote;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.NewerVersionApproval;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -197,7 +196,7 @@ public final class WaveSteps {
                                 .map(wave -> ": " + wave + " requires approval but has no agents"))
                 .orElseGet(() ->
                         DataFlowNotes.whyUnchecked(rollout, draft.currentWave())
-                                + CarriedApprovalNote.why(rollout, draft.currentWave()));
+                                + rollout.notes().plan().whyCarried(draft.currentWave()));
     }
 
     private static void run(RolloutDraft draft) {

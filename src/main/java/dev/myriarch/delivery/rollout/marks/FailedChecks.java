@@ -4,7 +4,7 @@ import dev.myriarch.delivery.rollout.CheckReply;
 import dev.myriarch.delivery.rollout.CheckSample;
 import dev.myriarch.delivery.rollout.CheckState;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
-import dev.myriarch.delivery.rollout.EphemeralNote;
+import dev.myriarch.delivery.rollout.FleetNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutId;
@@ -145,7 +145,7 @@ public record FailedChecks(
                         .toList();
         boolean areReplaced =
                 affected.isEmpty()
-                        || (EphemeralNote.isEphemeral(fleet)
+                        || (FleetNotes.isEphemeral(fleet)
                                 && affected.stream().noneMatch(MarkStore.Host::isOnline));
         return areReplaced ? all : affected;
     }

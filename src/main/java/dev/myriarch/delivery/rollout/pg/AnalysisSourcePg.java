@@ -1,7 +1,6 @@
 package dev.myriarch.delivery.rollout.pg;
 
 import dev.myriarch.delivery.rollout.Configs;
-import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
@@ -64,7 +63,7 @@ public record AnalysisSourcePg(
               SELECT n.id, n.created_at FROM rollouts r JOIN rollouts n ON split_part(n.fleet, '/', 2) <> ? AND n.id <> r.id
               WHERE r.id = ? AND (n.finished_at IS NULL OR n.finished_at > r.created_at)),
             completions AS MATERIALIZED (
-              SELECT jsonb_array_elements_text(annotations -> ?::text)::timestamptz AS at FROM rollouts WHERE id = ?)
+              SELECT jsonb_array_elements_text(annotations -> 'earlierCompletions')::timestamptz AS at FROM rollouts WHERE id = ?)
             SELECT t.agent_id, t.host_name, t.wave, t.from_ref, t.to_ref, t.status, t.attempt, t.started_at,
               t.verified_at, t.finished_at, t.observations ->> 'asked' IS NOT NULL AS is_requested,
               t.observations ->> 'before' IS NOT DISTINCT FROM 'harmed' AS needs_fix,
@@ -198,7 +197,6 @@ public record AnalysisSourcePg(
                                 parameters
                                         .text(RolloutKind.UPDATER.text())
                                         .uuid(id)
-                                        .text(DataFlowNotes.COMPLETIONS)
                                         .uuid(id)
                                         .text(rollout.change().fleet())
                                         .uuid(id)),
@@ -323,7 +321,7 @@ public record AnalysisSourcePg(
 
     @Override
     public boolean expectsContentCounters() {
-        return DataFlowNotes.expectsContentCounters(rollout);
+        return rollout.notes().fleet().hasContentCounters();
     }
 
     @Override

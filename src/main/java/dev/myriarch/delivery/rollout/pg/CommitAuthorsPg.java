@@ -1,10 +1,10 @@
 package dev.myriarch.delivery.rollout.pg;
 
 import dev.myriarch.delivery.rollout.AuthorAliases;
+import dev.myriarch.delivery.rollout.RolloutAuthors;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.engine.SeparateApproverRule;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Row;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Finds who wrote what a new rollout brings, in tables {@code gitops_commits} and rollouts. */
@@ -137,27 +136,27 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
     }
 
     @Override
-    public Value.Mapping annotations(String fleet, RolloutKind kind, String revision) {
+    public RolloutAuthors of(String fleet, RolloutKind kind, String revision) {
         if (HotfixId.parse(revision).isEmpty()) {
-            return annotations(fleet, kind, revision, List.of());
+            return of(fleet, kind, revision, List.of(), List.of());
         }
-        return SeparateApproverRule.withHotfixOperators(
-                annotations(
-                        fleet,
-                        kind,
-                        revision,
-                        jdbc.list(
-                                HOTFIX_EMAILS,
-                                parameters -> parameters.text(revision),
-                                Authors::new)),
+        return of(
+                fleet,
+                kind,
+                revision,
+                jdbc.list(HOTFIX_EMAILS, parameters -> parameters.text(revision), Authors::new),
                 jdbc.list(
                         HOTFIX_OPERATORS,
                         parameters -> parameters.text(fleet),
                         row -> row.text("operator")));
     }
 
-    private Value.Mapping annotations(
-            String fleet, RolloutKind kind, String revision, List<Authors> ofHotfixes) {
+    private RolloutAuthors of(
+            String fleet,
+            RolloutKind kind,
+            String revision,
+            List<Authors> ofHotfixes,
+            List<String> hotfixBy) {
         List<Authors> authors =
                 new ArrayList<>(
                         jdbc.list(
@@ -172,30 +171,22 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
                         row -> Map.entry(row.text("released_by"), new Authors(row)));
         authors.addAll(ofHotfixes);
         released.forEach(each -> authors.add(each.getValue()));
-        String unpinnedBy =
+        Optional<String> unpinnedBy =
                 released.stream()
                         .filter(each ->
                                 !each.getValue().stopped()
                                         || SeparateApproverRule.isPerson(each.getKey()))
                         .map(Map.Entry::getKey)
                         .findFirst()
-                        .orElse("");
-        String known = knownEmails(authors);
-        if (authors.stream().noneMatch(each -> each.emails().isEmpty() && !each.stopped())) {
-            return SeparateApproverRule.annotations(Optional.of(known), unpinnedBy);
-        }
-        // Nobody can approve this rollout, but its known authors count for the next one.
-        Map<String, Value> entries =
-                new TreeMap<>(
-                        SeparateApproverRule.annotations(Optional.empty(), unpinnedBy).entries());
-        if (!known.isEmpty()) {
-            entries.put("knownAuthorEmail", Value.of(known));
-        }
-        return new Value.Mapping(entries);
+                        .filter(by -> !by.isEmpty());
+        return new RolloutAuthors(
+                knownEmails(authors),
+                authors.stream().noneMatch(each -> each.emails().isEmpty() && !each.stopped()),
+                unpinnedBy,
+                hotfixBy);
     }
 
-    /** Each in a line. */
-    private String knownEmails(List<Authors> authors) {
+    private List<String> knownEmails(List<Authors> authors) {
         Set<String> emails = new TreeSet<>();
         for (Authors each : authors) {
             each.emails()
@@ -203,6 +194,6 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
                     .filter(email -> !each.stopped() || aliases.identity(email).isPresent())
                     .forEach(emails::add);
         }
-        return String.join("\n", emails);
+        return List.copyOf(emails);
     }
 }

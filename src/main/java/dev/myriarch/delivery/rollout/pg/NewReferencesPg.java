@@ -4,14 +4,14 @@ import dev.myriarch.delivery.rollout.NewReference;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutEvent;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.json.Json;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Stores the {@link NewReference}s of a rollout with it, in the transaction that creates it. */
 final class NewReferencesPg {
@@ -54,10 +54,9 @@ final class NewReferencesPg {
         if (found.isEmpty()) {
             return Optional.empty();
         }
-        Map<String, Value> agents = new LinkedHashMap<>();
-        found.forEach(each -> agents.put(each.reference(), Value.of(each.agents())));
         Value.Mapping details =
-                new Value.Mapping(Map.of(NewReference.ANNOTATION, new Value.Mapping(agents)));
+                RolloutNotesJson.write(
+                        RolloutNotes.NONE.withPlan(plan -> plan.withNewReferences(found)));
         int _ =
                 transaction.update(
                         ANNOTATE,
@@ -72,7 +71,9 @@ final class NewReferencesPg {
                         Optional.empty(),
                         RolloutEvent.SYSTEM,
                         "the change newly needs on the hosts: "
-                                + String.join(", ", agents.keySet()),
+                                + found.stream()
+                                        .map(NewReference::reference)
+                                        .collect(Collectors.joining(", ")),
                         details));
     }
 }

@@ -51,7 +51,10 @@ final class OperatorPausesPg {
                 LIMIT 1) IS NULL END
             ORDER BY r.created_at DESC, r.id
             """
-                    .formatted(ENDS_PAUSE, OperatorPause.CARRIED_FROM, RolloutEvent.SYSTEM);
+                    .formatted(
+                            ENDS_PAUSE,
+                            RolloutNotesJson.Key.CARRIED_FROM.stored,
+                            RolloutEvent.SYSTEM);
 
     private OperatorPausesPg() {}
 

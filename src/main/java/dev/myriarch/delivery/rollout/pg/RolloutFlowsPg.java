@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.pg;
 
-import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.analysis.source.FlowBaseline;
@@ -73,7 +72,7 @@ final class RolloutFlowsPg {
             ON CONFLICT (rollout_id, agent_id) DO UPDATE SET baseline = EXCLUDED.baseline, before = EXCLUDED.before
               WHERE ? OR rollout_flows.baseline IS NULL AND rollout_flows.before IS NULL
             """
-                    .formatted(DataFlowNotes.ACCEPTED);
+                    .formatted(RolloutNotesJson.Key.VOLUME_DROP_ACCEPTED.stored);
 
     private static final String ADD_RESULTS =
             """

@@ -58,7 +58,7 @@ final class RolloutRows {
                         row.text("request_reason"),
                         row.instant("created_at")),
                 policy,
-                mapping(row, "annotations"),
+                RolloutNotesJson.read(mapping(row, "annotations")),
                 new Rollout.State(
                         RolloutStatus.of(row.text("status")),
                         row.text("status_reason"),

@@ -125,10 +125,11 @@ final class RolloutSql {
 
     static final String SET_PROGRESS =
             """
-            UPDATE rollouts SET current_wave = ?, wake_at = ?, annotations = ?,
+            UPDATE rollouts SET current_wave = ?, wake_at = ?, annotations = %s,
               recorded_at = recorded_at + interval '1 microsecond', updated_at = updated_at + interval '1 microsecond'
             WHERE id = ? AND status = ?
-            """;
+            """
+                    .formatted(RolloutNotesJson.REPLACED);
 
     /** A compare-and-set on {@code updated_at}: of two decisions on one state, only one hits. */
     private static final String IF_UNCHANGED =
@@ -143,7 +144,8 @@ final class RolloutSql {
 
     static final String CLAIM_WITH_PROGRESS =
             IF_UNCHANGED.formatted(
-                    ", current_wave = ?, wake_at = ?, annotations = ? WHERE id = ? AND status = ?");
+                    ", current_wave = ?, wake_at = ?, annotations = %s WHERE id = ? AND status = ?"
+                            .formatted(RolloutNotesJson.REPLACED));
 
     static final String SET_WAVE_STATUS =
             """

@@ -497,7 +497,7 @@ public final class RolloutViewsPg implements RolloutViews {
     @Override
     public List<Candidate> onOtherDistribution(
             String fleet, FleetView.Goal goal, Optional<RolloutId> covering) {
-        VersionNotes notes = VersionNotes.of(goal.annotations());
+        VersionNotes notes = goal.notes().version();
         if (!notes.usesUpdater() && notes.previousDistributions().isEmpty()) {
             return List.of();
         }

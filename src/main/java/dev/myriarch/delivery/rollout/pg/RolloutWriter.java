@@ -59,7 +59,7 @@ final class RolloutWriter {
                                         .text(request.createdBy())
                                         .text(StoredText.of(request.reason()))
                                         .json(StoredText.json(rollout.policy()))
-                                        .json(StoredText.json(rollout.annotations()))
+                                        .json(StoredText.json(RolloutNotesJson.writeNew(rollout)))
                                         .text(state.status().text())
                                         .text(StoredText.of(state.reason()))
                                         .integer(state.currentWave())
@@ -281,7 +281,7 @@ final class RolloutWriter {
         return parameters
                 .integer(set.currentWave())
                 .instant(set.wakeAt().orElse(null))
-                .json(StoredText.json(set.annotations()))
+                .json(StoredText.json(RolloutNotesJson.write(set.notes())))
                 .uuid(id.uuid())
                 .text(set.expected().text());
     }

@@ -146,7 +146,7 @@ public final class CatchUpRules {
                 goal.by(),
                 "agents that were offline catch up with a completed rollout",
                 goal.policy().forCatchUp(),
-                RolloutFlag.CATCH_UP.annotate(goal.annotations()));
+                goal.notes().with(RolloutFlag.CATCH_UP));
     }
 
     private static final class Pass {

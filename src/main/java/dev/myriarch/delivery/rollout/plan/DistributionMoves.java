@@ -5,11 +5,8 @@ import dev.myriarch.delivery.rollout.VersionNotes;
 import dev.myriarch.delivery.rollout.VersionRef;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.FleetView.Goal;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.DistributionNames;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Decides which agents a version rollout moves to another distribution. An updater knows what it
@@ -22,7 +19,7 @@ final class DistributionMoves {
 
     /** What the agent has and what it is to get; they name distributions only for a move. */
     static RolloutTarget.Refs refs(Goal goal, AgentView agent) {
-        VersionNotes notes = VersionNotes.of(goal.annotations());
+        VersionNotes notes = goal.notes().version();
         AgentView.Build build = agent.running().build();
         boolean isKnown =
                 (notes.usesUpdater() && !build.installed().isEmpty())
@@ -38,15 +35,8 @@ final class DistributionMoves {
                 : new RolloutTarget.Refs(version, goal.to());
     }
 
-    /** The annotations of a new rollout, which say whether it moves any agent. */
-    static Value.Mapping annotate(Value.Mapping annotations, List<RolloutTarget> targets) {
-        if (targets.stream()
-                .allMatch(
-                        target -> VersionRef.parse(target.refs().to()).distribution().isEmpty())) {
-            return annotations;
-        }
-        Map<String, Value> entries = new LinkedHashMap<>(annotations.entries());
-        entries.put(VersionNotes.MOVE, Value.of(true));
-        return new Value.Mapping(entries);
+    static boolean movesAny(List<RolloutTarget> targets) {
+        return targets.stream()
+                .anyMatch(target -> !VersionRef.parse(target.refs().to()).distribution().isEmpty());
     }
 }

@@ -44,7 +44,7 @@ final class LateJoiners {
                         rollout.state().status(),
                         rollout.state().currentWave(),
                         Optional.of(now),
-                        rollout.annotations()));
+                        rollout.notes()));
         changes.add(
                 new RolloutChange.AddEvent(
                         RolloutEvent.bySystem(

@@ -1,12 +1,11 @@
 package dev.myriarch.delivery.rollout.plan;
 
-import dev.myriarch.delivery.rollout.CarriedApprovalNote;
-import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.Observations.Before;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore.LatestTarget;
@@ -27,13 +26,11 @@ import dev.myriarch.delivery.rollout.plan.WaveAssignment.Member;
 import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,15 +84,11 @@ final class NewRollout {
                 }
             }
         }
-        Map<String, Value> annotations =
-                new LinkedHashMap<>(
-                        DistributionMoves.annotate(goal.annotations(), targets).entries());
-        unchecked.ifPresent(wave -> annotations.put(DataFlowNotes.UNCHECKED, Value.of(wave)));
-        carried.ifPresent(wave -> CarriedApprovalNote.addTo(annotations, wave));
-        goal.purpose().addTo(annotations);
-        if (isAfterOutage) {
-            RolloutFlag.AFTER_OUTAGE.addTo(annotations);
-        }
+        RolloutNotes notes =
+                goal.notes()
+                        .withIf(DistributionMoves.movesAny(targets), RolloutFlag.DISTRIBUTION_MOVE)
+                        .withIf(isAfterOutage, RolloutFlag.AFTER_OUTAGE)
+                        .withPlan(plan -> plan.withApprovals(unchecked, carried));
         Rollout rollout =
                 new Rollout(
                         view.nextId(),
@@ -104,7 +97,7 @@ final class NewRollout {
                         new Rollout.Request(
                                 goal.purpose(), goal.origin(), goal.by(), goal.reason(), now),
                         PolicyJson.write(policy),
-                        new Value.Mapping(annotations),
+                        notes,
                         Rollout.State.created(now),
                         waves);
         // In a wave that runs anyway, so that no canary wave consists of them.
@@ -173,8 +166,8 @@ final class NewRollout {
     /** If the change removes the data flow check, the wave after the canary needs an approval. */
     private static boolean losesCheck(FleetView view, Goal goal) {
         return view.canaries().losesTelemetry()
-                && !RolloutFlag.CATCH_UP.isIn(goal.annotations())
-                && DataFlowNotes.interval(goal.annotations()).isEmpty()
+                && !goal.notes().has(RolloutFlag.CATCH_UP)
+                && goal.notes().fleet().reportInterval().isEmpty()
                 && goal.purpose() == RolloutPurpose.CHANGE;
     }
 

@@ -4,12 +4,12 @@ import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutEvent;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.StatusCause;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.Effect;
-import dev.myriarch.lib.base.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,13 +36,13 @@ public final class PausedStart {
         String text = pause.carriedReason();
         String reason = text;
         RolloutStatus status = created.state().status();
-        Value.Mapping annotations = created.annotations();
+        RolloutNotes notes = created.notes();
         for (RolloutChange write : writes) {
             if (write instanceof RolloutChange.SetStatus set) {
                 status = set.next();
                 reason = set.reason() + "; " + text;
             } else if (write instanceof RolloutChange.SetProgress set) {
-                annotations = set.annotations();
+                notes = set.notes();
             }
         }
         writes.add(new RolloutChange.SetStatus(status, RolloutStatus.PAUSED, reason));
@@ -51,7 +51,7 @@ public final class PausedStart {
                         RolloutStatus.PAUSED,
                         0,
                         Optional.empty(),
-                        StatusCause.OPERATOR_PAUSE.annotate(pause.annotate(annotations), reason)));
+                        StatusCause.OPERATOR_PAUSE.addTo(pause.addTo(notes), reason)));
         writes.add(
                 new RolloutChange.AddEvent(
                         new RolloutEvent(

@@ -117,13 +117,13 @@ final class PlanDraft {
     Decision planEnd(String why, StatusCause cause) {
         RolloutView live = view.live().orElseThrow();
         Rollout.State state = live.rollout().state();
-        var annotate =
+        var note =
                 new RolloutChange.SetProgress(
                         state.status(),
                         state.currentWave(),
                         state.wakeAt(),
-                        cause.annotate(live.rollout().annotations(), why));
-        supersede(live, why, TargetStatus.OPEN, List.of(annotate));
+                        cause.addTo(live.rollout().notes(), why));
+        supersede(live, why, TargetStatus.OPEN, List.of(note));
         return ended();
     }
 

@@ -45,7 +45,7 @@ final class SupersedeRules {
             return Optional.of("the fleet no longer manages the collector version");
         }
         Goal goal = view.goal().get();
-        String distribution = VersionNotes.of(goal.annotations()).distribution();
+        String distribution = goal.notes().version().distribution();
         String before = VersionNotes.of(live.rollout()).distribution();
         if (!before.isEmpty() && !before.equals(distribution)) {
             return Optional.of("the fleet's distribution is now " + distribution);

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.plan;
 
-import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
@@ -39,7 +38,7 @@ final class UnjudgedAgents {
             return lacking;
         }
         boolean hasTelemetry =
-                DataFlowNotes.interval(view.goal().orElseThrow().annotations()).isPresent();
+                view.goal().orElseThrow().notes().fleet().reportInterval().isPresent();
         boolean hasOtherTrial = lacking.stream().anyMatch(each -> each.agent().link().online());
         return Stream.concat(
                         lacking.stream(),

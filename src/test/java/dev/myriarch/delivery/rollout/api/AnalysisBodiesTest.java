@@ -6,10 +6,12 @@ import dev.myriarch.delivery.rollout.CheckSample;
 import dev.myriarch.delivery.rollout.CheckSample.Outcome;
 import dev.myriarch.delivery.rollout.CheckState;
 import dev.myriarch.delivery.rollout.CheckState.Standing;
+import dev.myriarch.delivery.rollout.FleetNotes;
 import dev.myriarch.delivery.rollout.Policies;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
@@ -145,7 +147,11 @@ final class AnalysisBodiesTest {
                         new Rollout.Request(
                                 RolloutPurpose.CHANGE, RolloutOrigin.GITOPS, "gitops", "", AT),
                         Value.emptyMapping(),
-                        Value.ofTexts(Map.of("selfTelemetryInterval", "PT30S")),
+                        RolloutNotes.NONE.with(
+                                new FleetNotes(
+                                        Optional.of(Duration.ofSeconds(30)),
+                                        false,
+                                        Optional.empty())),
                         new Rollout.State(
                                 state,
                                 "",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.TargetCounts;
@@ -101,7 +102,7 @@ final class DataFlowBodiesTest {
                 new Rollout.Change(RolloutKind.CONFIG, "f", "a", "b"),
                 new Rollout.Request(RolloutPurpose.CHANGE, RolloutOrigin.GITOPS, "gitops", "", AT),
                 Value.emptyMapping(),
-                Value.emptyMapping(),
+                RolloutNotes.NONE,
                 Rollout.State.created(AT),
                 List.of(
                         succeeded("first"),

@@ -11,10 +11,10 @@ import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutLab;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetStatus;
-import dev.myriarch.delivery.rollout.VersionNotes;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.FleetView;
@@ -27,7 +27,6 @@ import dev.myriarch.fleet.agent.pg.AgentPopulation;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.UuidV7;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.testing.TestRepository;
 import java.io.IOException;
@@ -352,7 +351,7 @@ final class OneAtATimePgTest {
                         RolloutRunner.GITOPS,
                         "",
                         policy,
-                        new Value.Mapping(Map.of(VersionNotes.EXECUTOR, Value.of("webhook"))));
+                        RolloutLab.executedBy("webhook"));
         FleetView view =
                 new FleetView(
                         "f",

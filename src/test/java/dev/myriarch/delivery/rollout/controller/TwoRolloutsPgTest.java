@@ -10,9 +10,9 @@ import dev.myriarch.delivery.rollout.Policies;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutLab;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.TargetStatus;
-import dev.myriarch.delivery.rollout.VersionNotes;
 import dev.myriarch.delivery.rollout.Waiting;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
@@ -26,13 +26,11 @@ import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.agent.pg.AgentPopulation;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.WatchedDatabase;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -289,7 +287,7 @@ final class TwoRolloutsPgTest {
                         RolloutRunner.GITOPS,
                         "",
                         policy,
-                        new Value.Mapping(Map.of(VersionNotes.EXECUTOR, Value.of(executor))));
+                        RolloutLab.executedBy(executor));
         FleetView view =
                 new FleetView(
                         "f",

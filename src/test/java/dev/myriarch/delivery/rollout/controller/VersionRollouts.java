@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutLab;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
-import dev.myriarch.delivery.rollout.VersionNotes;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.EngineEvent.Answer;
@@ -14,10 +14,8 @@ import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
-import dev.myriarch.lib.base.Value;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -35,7 +33,7 @@ final class VersionRollouts {
                         "gitops",
                         "",
                         policy,
-                        Value.ofTexts(Map.of(VersionNotes.EXECUTOR, executor)));
+                        RolloutLab.executedBy(executor));
         FleetView view =
                 new FleetView(
                         "f",

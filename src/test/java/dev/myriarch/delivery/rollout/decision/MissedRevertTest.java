@@ -164,7 +164,7 @@ class MissedRevertTest {
                         new Rollout.Change(RolloutKind.CONFIG, TestAgent.FLEET, "", revision),
                         rollout.request(),
                         rollout.policy(),
-                        rollout.annotations(),
+                        rollout.notes(),
                         rollout.state(),
                         rollout.waves()),
                 view.policy(),

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.rollout.FleetNotes;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Policies;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -10,7 +11,7 @@ import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.platform.domain.DisconnectCause;
 import java.time.Duration;
-import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,9 +19,10 @@ import org.junit.jupiter.api.Test;
  */
 class EphemeralAgentsTest {
     private final RolloutLab lab =
-            RolloutLab.annotated(
+            RolloutLab.withSettings(
                             Policies.plain(RolloutKind.CONFIG).policy(),
-                            Map.of("offlineRetention", "PT5M"),
+                            new FleetNotes(
+                                    Optional.empty(), false, Optional.of(Duration.ofMinutes(5))),
                             1)
                     .tick();
 

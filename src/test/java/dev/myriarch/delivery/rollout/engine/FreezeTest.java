@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.OperatorOverride;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Policies;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -153,7 +154,8 @@ class FreezeTest {
 
         lab.request(OperatorAction.OVERRIDE_FREEZE);
         assertThat(lab.status(0)).isEqualTo(TargetStatus.IN_PROGRESS);
-        assertThat(lab.kept().rollout().annotations().entries()).containsKey("freezeOverride");
+        assertThat(lab.kept().rollout().notes().overrides())
+                .containsKey(OperatorOverride.Kind.FREEZE);
         assertThat(lab.allApply().after(Duration.ofMinutes(1)).status())
                 .isEqualTo(RolloutStatus.COMPLETED);
     }

@@ -99,7 +99,7 @@ class OperatorActionsTest {
                                         paused.change(),
                                         paused.request(),
                                         paused.policy(),
-                                        inherited.annotate(paused.annotations()),
+                                        inherited.addTo(paused.notes()),
                                         state,
                                         paused.waves(),
                                         paused.analysis())))

@@ -233,7 +233,7 @@ class SeparateApproverRulePgTest {
                                 "",
                                 commit.request().createdAt()),
                         commit.policy(),
-                        commit.annotations(),
+                        commit.notes(),
                         commit.state(),
                         commit.waves());
         RolloutView view =

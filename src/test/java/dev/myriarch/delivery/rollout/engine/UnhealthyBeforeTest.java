@@ -8,6 +8,7 @@ import dev.myriarch.delivery.rollout.Policies;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutLab;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore.LatestTarget;
@@ -19,7 +20,6 @@ import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.decision.FleetView.Candidate;
 import dev.myriarch.delivery.rollout.decision.FleetView.Goal;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Duration;
@@ -195,7 +195,7 @@ class UnhealthyBeforeTest {
                                         "gitops",
                                         "",
                                         plain().policy(),
-                                        Value.emptyMapping())),
+                                        RolloutNotes.NONE)),
                         List.of(candidate),
                         Optional.empty(),
                         Optional.empty(),

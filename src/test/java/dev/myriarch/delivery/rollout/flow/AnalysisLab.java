@@ -1,6 +1,6 @@
 package dev.myriarch.delivery.rollout.flow;
 
-import dev.myriarch.delivery.rollout.DataFlowNotes;
+import dev.myriarch.delivery.rollout.FleetNotes;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -21,7 +21,6 @@ import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.StoredText;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -100,13 +99,13 @@ final class AnalysisLab {
         Fleet fleet = next.fleets().getFirst();
         engine =
                 Optional.of(
-                        RolloutLab.annotated(
+                        RolloutLab.withSettings(
                                 PolicySnapshot.of(
                                         next,
                                         fleet.updates().configPolicy(),
                                         RolloutKind.CONFIG,
                                         "UTC"),
-                                DataFlowNotes.annotate(Value.emptyMapping(), fleet),
+                                FleetNotes.of(fleet, fleet),
                                 hosts.size()));
         engine().onChange = source::write;
     }

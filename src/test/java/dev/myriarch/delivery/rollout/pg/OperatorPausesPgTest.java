@@ -48,9 +48,8 @@ final class OperatorPausesPgTest {
         assertThat(OperatorPausesPg.open(fleet.database(), "f", RolloutKind.CONFIG))
                 .containsExactly(
                         new OperatorPause(paused.id(), "f", paused.id(), "paused: looks wrong"));
-        assertThat(paused.annotations())
+        assertThat(paused.notes())
                 .isEqualTo(
-                        StatusCause.OPERATOR_PAUSE.annotate(
-                                paused.annotations(), paused.state().reason()));
+                        StatusCause.OPERATOR_PAUSE.addTo(paused.notes(), paused.state().reason()));
     }
 }

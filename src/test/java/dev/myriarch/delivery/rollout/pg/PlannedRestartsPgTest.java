@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutTarget;
@@ -87,7 +88,7 @@ class PlannedRestartsPgTest {
                                 "",
                                 Instant.EPOCH),
                         Value.emptyMapping(),
-                        Value.emptyMapping(),
+                        RolloutNotes.NONE,
                         Rollout.State.created(Instant.EPOCH),
                         List.of(Rollout.Wave.planned("all", false, WaveStatus.PENDING)));
         RolloutTarget target =

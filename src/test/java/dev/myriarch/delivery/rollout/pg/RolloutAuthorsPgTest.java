@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.AuthorAliases;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
+import dev.myriarch.delivery.rollout.RolloutAuthors;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.model.CommitRange;
 import dev.myriarch.fleet.gitops.pg.GitopsStorePg;
-import dev.myriarch.lib.base.Value;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -95,10 +95,9 @@ final class RolloutAuthorsPgTest {
     }
 
     private Optional<String> authors(String revision) {
-        Value emails =
+        RolloutAuthors authors =
                 new CommitAuthorsPg(fleet.database(), AuthorAliases.NONE)
-                        .annotations("f", RolloutKind.CONFIG, revision)
-                        .at("authorEmail");
-        return emails instanceof Value.Text(String text) ? Optional.of(text) : Optional.empty();
+                        .of("f", RolloutKind.CONFIG, revision);
+        return Optional.of(String.join("\n", authors.emails())).filter(_ -> authors.areAllKnown());
     }
 }

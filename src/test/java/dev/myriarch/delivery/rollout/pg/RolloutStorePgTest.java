@@ -10,8 +10,10 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutChange.SetStatus;
 import dev.myriarch.delivery.rollout.RolloutEvent;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
@@ -29,6 +31,7 @@ import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.platform.domain.AgentId;
@@ -60,6 +63,39 @@ class RolloutStorePgTest {
     @AfterEach
     void clear() {
         DATABASE.clear(List.of("rollouts", "rollout_waves", "rollout_targets", "rollout_events"));
+    }
+
+    @Test
+    void aDecisionReplacesTheNotesAndKeepsWhatOthersStored() {
+        assertThat(STORE.create(rollout(ID, "linux", NOW), targets(1))).isTrue();
+        String kept =
+                "\"purpose\": \"revert\", \"ofALaterRelease\": [1], \"newReferences\": {\"${env:A}\": 2}";
+        int _ =
+                DATABASE.database()
+                        .update(
+                                "UPDATE rollouts SET annotations = ?",
+                                parameters ->
+                                        parameters.json(
+                                                "{%s, \"pausedForFindings\": [\"a\"]}"
+                                                        .formatted(kept)));
+
+        var write =
+                new RolloutChange.SetProgress(
+                        RolloutStatus.PENDING,
+                        0,
+                        Optional.empty(),
+                        RolloutNotes.NONE.with(RolloutFlag.MOVED_AGENTS));
+        assertThat(RolloutWrites.write(DATABASE.database(), ID, List.of(write), NOW)).isTrue();
+
+        assertThat(
+                        DATABASE.database()
+                                .list(
+                                        "SELECT annotations::text AS notes FROM rollouts",
+                                        _ -> {},
+                                        row -> Json.read(row.text("notes")).entriesOrEmpty()))
+                .containsExactly(
+                        Json.read("{%s, \"movedAgents\": true}".formatted(kept)).entriesOrEmpty());
+        assertThat(STORE.find(ID).orElseThrow().purpose()).isEqualTo(RolloutPurpose.REVERT);
     }
 
     @Test
@@ -198,7 +234,7 @@ class RolloutStorePgTest {
                                                 RolloutStatus.RUNNING,
                                                 1,
                                                 Optional.of(end),
-                                                Value.emptyMapping())),
+                                                RolloutNotes.NONE)),
                                 start))
                 .isTrue();
         Rollout.State running = STORE.find(ID).orElseThrow().state();
@@ -607,7 +643,7 @@ class RolloutStorePgTest {
                 new Rollout.Request(RolloutPurpose.CHANGE, RolloutOrigin.GITOPS, "gitops", "", at),
                 new Value.Mapping(
                         Map.of("name", Value.of("default"), "maxConcurrent", Value.of(50))),
-                Value.emptyMapping(),
+                RolloutNotes.NONE,
                 Rollout.State.created(at),
                 List.of(
                         Rollout.Wave.planned("canary", false, WaveStatus.PENDING),

@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutTarget;
@@ -115,7 +116,7 @@ class TargetStartPgTest {
                 new Rollout.Change(RolloutKind.CONFIG, "linux", "c0ffee", "decade"),
                 new Rollout.Request(RolloutPurpose.CHANGE, RolloutOrigin.GITOPS, "gitops", "", NOW),
                 Value.emptyMapping(),
-                Value.emptyMapping(),
+                RolloutNotes.NONE,
                 Rollout.State.created(NOW),
                 List.of(Rollout.Wave.planned("all", false, WaveStatus.PENDING)));
     }

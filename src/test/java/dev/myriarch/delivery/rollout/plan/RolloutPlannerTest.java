@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutLab;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore.LatestTarget;
@@ -21,7 +22,6 @@ import dev.myriarch.delivery.rollout.decision.FleetView.Candidate;
 import dev.myriarch.delivery.rollout.decision.FleetView.Goal;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.DisconnectCause;
 import dev.myriarch.platform.domain.RemoteConfigStatus;
@@ -389,6 +389,6 @@ class RolloutPlannerTest {
     }
 
     private static Goal goal(PolicySnapshot policy, String to) {
-        return new Goal("", to, RolloutOrigin.GITOPS, "gitops", "", policy, Value.emptyMapping());
+        return new Goal("", to, RolloutOrigin.GITOPS, "gitops", "", policy, RolloutNotes.NONE);
     }
 }

@@ -1,22 +1,20 @@
 package dev.myriarch.delivery.rollout.simulation;
 
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutAuthors;
 import dev.myriarch.delivery.rollout.controller.TargetWorkQueue;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.engine.RolloutDecider;
-import dev.myriarch.delivery.rollout.engine.SeparateApproverRule;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Pin;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /** Decides for the replicas: the real code, or {@link PlantedMistake} around it. */
 interface Mind {
@@ -64,8 +62,8 @@ interface Mind {
         return decided;
     }
 
-    default Value.Mapping authors(Optional<String> emails, String unpinnedBy, Git git) {
-        return SeparateApproverRule.annotations(emails, unpinnedBy);
+    default RolloutAuthors authors(RolloutAuthors found, Git git) {
+        return found;
     }
 
     /** What the check of an approver reads. */

@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.CheckReply;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.Policies;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutAuthors;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStore;
@@ -35,7 +36,6 @@ import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.DisconnectCause;
 import java.time.Instant;
@@ -447,8 +447,11 @@ enum PlantedMistake implements Mind {
     },
     FORGETS_THE_AUTHOR_OF_A_COMMIT(Focus.APPROVALS, "an author approves their own commit") {
         @Override
-        public Value.Mapping authors(Optional<String> emails, String unpinnedBy, Git git) {
-            return super.authors(emails.map(_ -> "nobody@example.com"), unpinnedBy, git);
+        public RolloutAuthors authors(RolloutAuthors real, Git git) {
+            return real.areAllKnown()
+                    ? new RolloutAuthors(
+                            List.of("nobody@example.com"), true, real.unpinnedBy(), List.of())
+                    : real;
         }
     },
     FORGETS_WHO_REVERTED_OR_RESTARTED(Focus.APPROVALS, "an operator approves their own request") {
@@ -465,7 +468,7 @@ enum PlantedMistake implements Mind {
                             request.reason(),
                             request.createdAt()),
                     real.policy(),
-                    real.annotations(),
+                    real.notes(),
                     real.state(),
                     real.waves(),
                     real.analysis());
@@ -473,26 +476,32 @@ enum PlantedMistake implements Mind {
     },
     FORGETS_WHO_UNPINNED(Focus.APPROVALS, "the operator who unpinned approves") {
         @Override
-        public Value.Mapping authors(Optional<String> emails, String unpinnedBy, Git git) {
-            return super.authors(emails, "", git);
+        public RolloutAuthors authors(RolloutAuthors real, Git git) {
+            return new RolloutAuthors(
+                    real.emails(), real.areAllKnown(), Optional.empty(), List.of());
         }
     },
     FORGETS_THE_AUTHORS_THAT_AN_UNPIN_RELEASES(
             Focus.APPROVALS, "the author of a reverted change approves") {
         @Override
-        public Value.Mapping authors(Optional<String> emails, String unpinnedBy, Git git) {
-            return super.authors(
-                    unpinnedBy.isEmpty() ? emails : git.head().author(), unpinnedBy, git);
+        public RolloutAuthors authors(RolloutAuthors real, Git git) {
+            Optional<String> last = git.head().author();
+            return real.unpinnedBy().isEmpty()
+                    ? real
+                    : new RolloutAuthors(
+                            last.stream().toList(), last.isPresent(), real.unpinnedBy(), List.of());
         }
     },
     NEVER_FORGETS_AN_UNKNOWN_AUTHOR(Focus.APPROVALS, "blocks approvals after an abort") {
         @Override
-        public Value.Mapping authors(Optional<String> emails, String unpinnedBy, Git git) {
-            return super.authors(
-                    emails.filter(_ ->
-                            git.commits().stream().allMatch(commit -> commit.author().isPresent())),
-                    unpinnedBy,
-                    git);
+        public RolloutAuthors authors(RolloutAuthors real, Git git) {
+            boolean everyCommitHasOne =
+                    git.commits().stream().allMatch(commit -> commit.author().isPresent());
+            return new RolloutAuthors(
+                    real.emails(),
+                    real.areAllKnown() && everyCommitHasOne,
+                    real.unpinnedBy(),
+                    List.of());
         }
     },
     MAKES_WAITING_AGENTS_THE_NEXT_CANARY(Focus.REVERTS, "skips the approval that it awaited") {
@@ -560,7 +569,7 @@ enum PlantedMistake implements Mind {
                     real.change(),
                     real.request(),
                     real.policy(),
-                    real.annotations(),
+                    real.notes(),
                     real.state(),
                     real.waves(),
                     real.analysis().map(each -> each.with(List.of())));
@@ -580,7 +589,7 @@ enum PlantedMistake implements Mind {
                     real.change(),
                     real.request(),
                     real.policy(),
-                    real.annotations(),
+                    real.notes(),
                     real.state(),
                     real.waves().stream().map(PlantedMistake::withoutApproval).toList(),
                     real.analysis());
@@ -602,7 +611,7 @@ enum PlantedMistake implements Mind {
                                     set.expected(),
                                     set.currentWave(),
                                     set.wakeAt().map(at -> at.plusSeconds(60)),
-                                    set.annotations())
+                                    set.notes())
                             : real);
         }
     },
@@ -852,7 +861,7 @@ enum PlantedMistake implements Mind {
                 real.change(),
                 real.request(),
                 real.policy(),
-                real.annotations(),
+                real.notes(),
                 real.state(),
                 real.waves().stream()
                         .map(wave ->

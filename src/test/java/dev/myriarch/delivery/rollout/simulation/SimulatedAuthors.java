@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.simulation;
 
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutAuthors;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
@@ -8,15 +9,11 @@ import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.engine.SeparateApproverRule;
 import dev.myriarch.fleet.assignment.FleetRevisions;
-import dev.myriarch.lib.base.Value;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A model of the queries in {@code CommitAuthorsPg}. */
@@ -25,7 +22,7 @@ record SimulatedAuthors(World world) implements RolloutRunner.CommitAuthors {
             Set.of(RolloutStatus.ABORTED, RolloutStatus.FAILED, RolloutStatus.ROLLED_BACK);
 
     @Override
-    public Value.Mapping annotations(String fleet, RolloutKind kind, String revision) {
+    public RolloutAuthors of(String fleet, RolloutKind kind, String revision) {
         Set<Optional<String>> authors = waiting(fleet);
         ofDeletedFleets(fleet).forEach(authors::add);
         authors.add(world.git().find(revision).author());
@@ -46,21 +43,16 @@ record SimulatedAuthors(World world) implements RolloutRunner.CommitAuthors {
                 between(world.git().find(row.pin().revision()).at(), row.updatedAt())
                         .filter(author -> author.isPresent() || record.stopped().isEmpty())
                         .forEach(authors::add));
-        String known =
-                authors.stream()
-                        .flatMap(Optional::stream)
-                        .sorted()
-                        .collect(Collectors.joining("\n"));
-        Optional<String> emails =
-                Optional.of(known).filter(_ -> !authors.contains(Optional.<String>empty()));
-        String unpinnedBy =
-                unpinned.stream().findFirst().map(SimulatedRevisions.PinRow::releasedBy).orElse("");
-        Map<String, Value> entries =
-                new TreeMap<>(world.mind().authors(emails, unpinnedBy, world.git()).entries());
-        if (emails.isEmpty() && !known.isEmpty()) {
-            entries.put("knownAuthorEmail", Value.of(known));
-        }
-        return new Value.Mapping(entries);
+        return world.mind()
+                .authors(
+                        new RolloutAuthors(
+                                authors.stream().flatMap(Optional::stream).sorted().toList(),
+                                !authors.contains(Optional.<String>empty()),
+                                unpinned.stream()
+                                        .findFirst()
+                                        .map(SimulatedRevisions.PinRow::releasedBy),
+                                List.of()),
+                        world.git());
     }
 
     /** A fleet without a good revision may be a deleted one under another name. */
@@ -122,14 +114,9 @@ record SimulatedAuthors(World world) implements RolloutRunner.CommitAuthors {
         if (rollout.state().status() == RolloutStatus.COMPLETED && !isUntried) {
             return Stream.empty();
         }
-        if (rollout.annotations().at("authorEmail") instanceof Value.Text(String emails)) {
-            return emails.lines().map(Optional::of);
-        }
-        Stream<Optional<String>> known =
-                rollout.annotations().at("knownAuthorEmail") instanceof Value.Text(String emails)
-                        ? emails.lines().map(Optional::of)
-                        : Stream.empty();
-        return STOPPED.contains(rollout.state().status())
+        RolloutAuthors authors = rollout.notes().authors();
+        Stream<Optional<String>> known = authors.emails().stream().map(Optional::of);
+        return authors.areAllKnown() || STOPPED.contains(rollout.state().status())
                 ? known
                 : Stream.concat(known, Stream.of(Optional.empty()));
     }

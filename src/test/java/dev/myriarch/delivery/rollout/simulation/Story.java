@@ -23,7 +23,7 @@ final class Story {
                                         .formatted(
                                                 create.rollout().id(),
                                                 create.rollout().change(),
-                                                create.rollout().annotations(),
+                                                create.rollout().notes(),
                                                 create.targets().size(),
                                                 create.rollout().policy()));
                 case Change.OfRollout of ->

@@ -5,6 +5,7 @@ import static dev.myriarch.delivery.rollout.simulation.BrokenRule.unless;
 import dev.myriarch.delivery.rollout.KeptRollout;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.OperatorOverride;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutTarget;
@@ -175,7 +176,7 @@ final class TargetRules {
                 at);
         unless(
                 world.rules().hasMoved(target.agent())
-                        || rollout.annotations().entries().containsKey("freezeOverride")
+                        || rollout.notes().has(OperatorOverride.Kind.FREEZE)
                         || !WindowRules.isFrozen(policy, agent.place().timezone(), at),
                 "a target in %s starts inside of a freeze at %s",
                 agent.place().timezone(),

@@ -9,6 +9,8 @@ import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutLab;
+import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore.LatestTarget;
@@ -35,7 +37,6 @@ import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.agent.PackageReport;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.OnFailure;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -493,7 +494,7 @@ final class VersionRun {
     }
 
     private FleetView fleet(boolean isNew) {
-        Value.Mapping annotations = Value.ofTexts(Map.of("executor", "webhook"));
+        RolloutNotes notes = RolloutLab.executedBy("webhook");
         boolean isStopped = isTargetStopped();
         return new FleetView(
                         TestAgent.FLEET,
@@ -506,7 +507,7 @@ final class VersionRun {
                                         "gitops",
                                         "",
                                         policy,
-                                        annotations)),
+                                        notes)),
                         agents.values().stream()
                                 .filter(_ -> !isStopped)
                                 .map(agent ->
