@@ -25,7 +25,7 @@ final class Layers {
                     parts("http", "net protocol tls transport client server filter rest assets"),
                     parts("db", ". embedded"),
                     parts("auth", "oidc token . pg api"),
-                    parts("blueprint", ". collector entry render"),
+                    parts("blueprint", ". collector entry expansion render"),
                     parts("gitops", "setting model schema parse validate sync io git pg api"),
                     parts(
                             "rollout",

@@ -145,7 +145,7 @@ final class PackageTable {
                 core("blueprint", "redaction: explanations show values").with("com.google.re2j"),
                 core(
                                 "gitops",
-                                "blueprint, blueprint.collector, blueprint.entry, blueprint.render: a snapshot holds blueprints and renders samples",
+                                "blueprint, blueprint.collector, blueprint.entry, blueprint.expansion, blueprint.render: a snapshot holds blueprints and renders samples",
                                 "dataflow: a declared effect names a component and a signal",
                                 "redaction: finds the secrets of a revision")
                         .with("com.google.re2j"),
@@ -424,7 +424,7 @@ final class PackageTable {
                         "agent, agent.api, blueprint.collector: the releases that affect one collector"),
                 core(
                                 "catalogue",
-                                "blueprint, blueprint.collector, blueprint.entry, blueprint.render: fits an entry to a blueprint",
+                                "blueprint, blueprint.collector, blueprint.entry, blueprint.expansion, blueprint.render: fits an entry to a blueprint",
                                 "gitops.model, gitops.parse: parses the fragments that it writes",
                                 "gen: the API and myrctl show the same entries")
                         .with("com.google.re2j"),

@@ -1,8 +1,10 @@
 package dev.myriarch.delivery.catalogue;
 
 import dev.myriarch.fleet.blueprint.Blueprint;
+import dev.myriarch.fleet.blueprint.Reference;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -13,6 +15,7 @@ import java.util.stream.Stream;
  * @param parsed a blueprint with only these parameters and fragments, in the file {@link #FILE}
  * @param pipelines those that the entry joins
  * @param notes what the user should check
+ * @param reference for a source or destination, what expands to these parameters and fragments
  */
 public record Addition(
         BlueprintObject target,
@@ -20,7 +23,8 @@ public record Addition(
         String fragments,
         Blueprint parsed,
         List<String> pipelines,
-        List<String> notes)
+        List<String> notes,
+        Optional<Reference> reference)
         implements PlannedAddition {
     /** The file in the origins of {@link #parsed}. No repository can have it. */
     public static final String FILE = "/catalogue.yaml";
@@ -43,15 +47,9 @@ public record Addition(
     @Override
     public Blueprint extended() {
         Blueprint old = target.blueprint();
-        return new Blueprint(
-                old.name(),
-                old.parent(),
+        return old.with(
                 Stream.concat(old.parameters().stream(), parsed.parameters().stream()).toList(),
-                old.config(),
-                old.lists(),
                 Stream.concat(old.fragments().stream(), parsed.fragments().stream()).toList(),
-                old.remove(),
-                old.steps(),
-                old.origin());
+                old.references());
     }
 }

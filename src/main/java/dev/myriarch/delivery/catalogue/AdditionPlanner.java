@@ -6,17 +6,24 @@ import dev.myriarch.fleet.blueprint.Chain;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Fragment;
 import dev.myriarch.fleet.blueprint.Origin;
+import dev.myriarch.fleet.blueprint.Reference;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.ChartMode;
 import dev.myriarch.fleet.blueprint.entry.ChartNeeds;
 import dev.myriarch.fleet.blueprint.entry.Condition;
-import dev.myriarch.fleet.blueprint.entry.CountTemplate;
-import dev.myriarch.fleet.blueprint.entry.FileReceiverTemplate;
-import dev.myriarch.fleet.blueprint.entry.MaskTemplate;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
+import dev.myriarch.fleet.blueprint.entry.ReferenceEntries;
 import dev.myriarch.fleet.blueprint.entry.SharedConfig;
+import dev.myriarch.fleet.blueprint.expansion.BlueprintOutline;
+import dev.myriarch.fleet.blueprint.expansion.ComponentId;
+import dev.myriarch.fleet.blueprint.expansion.EntryInstance;
+import dev.myriarch.fleet.blueprint.expansion.EntryPlanner;
+import dev.myriarch.fleet.blueprint.expansion.Expansion;
+import dev.myriarch.fleet.blueprint.expansion.PastedStep;
+import dev.myriarch.fleet.blueprint.expansion.PipelineChoice;
 import dev.myriarch.fleet.blueprint.render.ParameterCheck;
 import dev.myriarch.fleet.blueprint.render.RequiredProcessor;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
@@ -34,12 +41,9 @@ import dev.myriarch.fleet.gitops.parse.RepositoryParser;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.ExportNames;
-import dev.myriarch.lib.base.names.RetryCopy;
-import dev.myriarch.lib.yaml.YamlLimits;
-import dev.myriarch.lib.yaml.YamlReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,20 +65,16 @@ public final class AdditionPlanner {
     private final AdditionRequest request;
     private final Chain chain;
     private final BlueprintOutline outline;
-    private final FragmentWriter writer;
     private final Map<String, Value> values;
     private final Optional<StepPlanner> step;
-    private final MaskTemplate masking;
     private final List<String> notes = new ArrayList<>();
 
     private AdditionPlanner(Snapshot snapshot, AdditionRequest request, Chain chain) {
         this.snapshot = snapshot;
         this.request = request;
         this.chain = chain;
-        this.outline = new BlueprintOutline(chain, name -> object(snapshot, name));
-        this.writer = new FragmentWriter(request.entry(), request.name());
+        this.outline = new BlueprintOutline(chain);
         this.values = ParameterValues.resolve(request.entry(), request.name(), request.values());
-        this.masking = new MaskTemplate(request.entry(), request.name(), values);
         this.step =
                 request.entry().step().isPresent()
                         ? Optional.of(
@@ -119,59 +119,66 @@ public final class AdditionPlanner {
 
     private Addition plan() {
         CatalogueEntry entry = request.entry();
-        String parameters = writer.parameters(values);
+        PastedStep pasted = step.map(each -> each.pasted(children())).orElse(PastedStep.NONE);
+        EntryInstance unnamed = request.instance(values);
         Map<String, Condition> pipelines =
                 step.map(StepPlanner::pipelines)
-                        .orElseGet(() -> PipelineChoice.of(request, values, outline));
-        String config = expand(entry.configuration().main());
-        if (entry.category() == CatalogueEntry.Category.DESTINATION) {
-            addDestination(config, pipelines);
-        } else {
-            for (ComponentKind kind : ComponentKind.values()) {
-                ids(config, kind).forEach(id -> addComponent(kind, id, pipelines));
-            }
-        }
-        entry.configuration().exporterConfig().ifPresent(this::configureExporters);
-        for (CatalogueEntry.Option option : entry.configuration().options()) {
-            String settings = expand(option.config());
-            Set<String> extensions = ids(settings, ComponentKind.EXTENSION);
-            extensions.forEach(id -> requireFreeId(ComponentKind.EXTENSION, id));
-            writer.addFragment(option.name(), condition(option.when()), settings, extensions);
-        }
-        entry.configuration().state().map(this::condition).ifPresent(this::addStateDirectory);
+                        .orElseGet(() -> PipelineChoice.of(unnamed, outline));
+        EntryInstance instance =
+                unnamed.withIds(
+                        chooseIds(
+                                unnamed, new EntryPlanner(unnamed, outline, pasted).components()));
+        var planner = new EntryPlanner(instance, outline, pasted);
+        planner.components().forEach(this::checkComponent);
+        Expansion expansion = planner.plan(pipelines);
+        notes.addAll(expansion.notes());
+        checkChildren(instance, expansion, pipelines.keySet());
         notes.addAll(SideEffects.of(entry, outline, pipelines.keySet()));
         entry.configuration().chart().preset().ifPresent(this::noteOtherWorkloads);
-        notes.addAll(masking.notes());
-        step.ifPresent(each -> completeStep(each, config));
-        String fragments = writer.fragments(config, values);
-        Blueprint parsed = parse(request.blueprint(), Addition.yaml(parameters, fragments));
+        step.ifPresent(each -> noteOrder(each, expansion.components()));
+        Blueprint parsed =
+                parse(
+                        request.blueprint(),
+                        Addition.yaml(expansion.parameters(), expansion.fragments()));
         requireFreeNames(parsed);
+        List<String> joined = List.copyOf(pipelines.keySet());
         return new Addition(
                 object(snapshot, request.blueprint()),
-                parameters,
-                fragments,
+                expansion.parameters(),
+                expansion.fragments(),
                 parsed,
-                List.copyOf(pipelines.keySet()),
-                notes);
+                joined,
+                notes,
+                ReferenceEntries.role(entry).map(role -> reference(role, joined, instance.ids())));
     }
 
-    private void completeStep(StepPlanner planner, String config) {
-        planner.writeSources(writer, children());
-        Map<String, BlueprintOutline> outlines = new TreeMap<>();
-        for (Chain child : children()) {
-            outlines.put(
-                    child.leaf().name(),
-                    new BlueprintOutline(child, name -> object(snapshot, name)));
+    private Reference reference(Reference.Role role, List<String> pipelines, List<String> ids) {
+        InstanceName name = request.name();
+        Map<String, Value> arguments = new LinkedHashMap<>();
+        for (CatalogueEntry.Parameter parameter : request.entry().parameters()) {
+            Value value = values.getOrDefault(parameter.name(), parameter.value());
+            if (parameter.required() || !value.equals(name.expand(parameter.value()))) {
+                arguments.put(parameter.name(), value);
+            }
         }
-        ids(config, ComponentKind.PROCESSOR)
-                .forEach(id -> notes.addAll(planner.notes(id, outlines)));
+        return new Reference(
+                role,
+                request.entry().name(),
+                name.text(),
+                pipelines,
+                arguments,
+                ids,
+                name.usesHostSecrets(),
+                Origin.NONE,
+                Map.of());
     }
 
-    private Optional<Value> processorAnchor(String pipeline) {
-        return step.map(each -> each.anchors(pipeline))
-                .filter(anchors -> !anchors.isEmpty())
-                .<Value>map(Value::ofTexts)
-                .or(() -> outline.batchProcessor(pipeline).map(Value::of));
+    private void noteOrder(StepPlanner planner, List<ComponentId> components) {
+        Map<String, BlueprintOutline> outlines = new TreeMap<>();
+        children().forEach(child -> outlines.put(child.leaf().name(), new BlueprintOutline(child)));
+        components.stream()
+                .filter(each -> each.kind() == ComponentKind.PROCESSOR)
+                .forEach(each -> notes.addAll(planner.notes(each.id(), outlines)));
     }
 
     private void noteOtherWorkloads(ChartNeeds.Preset preset) {
@@ -203,9 +210,12 @@ public final class AdditionPlanner {
                                                                 os))));
     }
 
-    private void addComponent(ComponentKind kind, String id, Map<String, Condition> pipelines) {
-        requireFreeId(kind, id);
-        String type = ComponentAliases.presentName(kind, BlueprintOutline.type(id));
+    private void checkComponent(ComponentId component) {
+        ComponentKind kind = component.kind();
+        if (outline.keys(kind.plural()).containsKey(component.id())) {
+            throw taken(kind.singular(), component.id());
+        }
+        String type = ComponentAliases.presentName(kind, component.type());
         for (String existing : outline.keys(kind.plural()).keySet()) {
             if (ONE_PER_HOST.contains(type)
                     && ComponentAliases.names(kind, type)
@@ -215,71 +225,43 @@ public final class AdditionPlanner {
                                 .formatted(kind.singular(), existing));
             }
         }
-        Optional.ofNullable(OPERATING_SYSTEMS.get(type)).ifPresent(os -> noteOtherSystems(id, os));
-        Condition withoutHostName = Condition.NEVER;
-        String actions = "";
-        for (var pipeline : pipelines.entrySet()) {
-            String member = id;
-            String needed = kind == ComponentKind.RECEIVER ? hostActions(pipeline.getKey()) : "";
-            if (!needed.isEmpty()) {
-                // The longer list also has the name of this host, for a pipeline that sets none.
-                actions = needed.length() > actions.length() ? needed : actions;
-                member = "forward/" + request.name().text() + SharedConfig.HOST_SUFFIX;
-                withoutHostName = withoutHostName.or(pipeline.getValue());
+        Optional.ofNullable(OPERATING_SYSTEMS.get(type))
+                .ifPresent(os -> noteOtherSystems(component.id(), os));
+    }
+
+    /** The expansion does not read the blueprints that extend this one. */
+    private void checkChildren(EntryInstance instance, Expansion expansion, Set<String> pipelines) {
+        // A collector rejects a connector with only one end.
+        for (Expansion.PipelineList list : expansion.connected()) {
+            String children =
+                    childrenThatReplace("service", "pipelines", list.pipeline(), list.role());
+            if (!children.isEmpty()) {
+                throw invalid(
+                        "the %s of %s are replaced in %s; add the entry to the fleets' own blueprints instead"
+                                .formatted(list.role(), list.pipeline(), children));
             }
-            writer.addToList(
-                    pipeline.getValue(),
-                    "service::pipelines::%s::%s".formatted(pipeline.getKey(), kind.plural()),
-                    member,
-                    processorAnchor(pipeline.getKey())
-                            .filter(_ -> kind == ComponentKind.PROCESSOR));
         }
-        if (withoutHostName.isPossible()) {
-            String config =
-                    request.name()
-                            .expand(
-                                    SharedConfig.HOST_NAME.formatted(
-                                            actions.indent(6),
-                                            request.entry().signals().getFirst(),
-                                            id));
-            writer.addFragment("host", withoutHostName, config, List.of());
+        if (instance.movesDestinations()) {
+            pipelines.forEach(this::requireExportersKept);
+        }
+        String children = childrenThatReplace("service", "extensions");
+        if (expansion.addsState() && !children.isEmpty()) {
+            notes.add(
+                    "service::extensions is replaced in %s; add %s to that list"
+                            .formatted(children, SharedConfig.STATE_EXTENSION));
         }
     }
 
-    private void addDestination(String config, Map<String, Condition> pipelines) {
-        String processors =
-                request.entry().configuration().metricProcessors().map(this::expand).orElse("");
-        for (ComponentKind kind : ComponentKind.values()) {
-            ids(config + processors, kind).forEach(id -> requireFreeId(kind, id));
+    /** Otherwise a child's agents would get a destination back that it has taken away. */
+    private void requireExportersKept(String pipeline) {
+        for (Chain child : children()) {
+            if (BlueprintOutline.shortens(
+                    child.leaf(), List.of("service", "pipelines", pipeline, "exporters"))) {
+                throw invalid(
+                        "the blueprint %s removes exporters from %s; add the entry to the fleets' own blueprints instead"
+                                .formatted(child.leaf().name(), pipeline));
+            }
         }
-        var planner =
-                new DestinationPlanner(
-                        request,
-                        values,
-                        outline,
-                        writer,
-                        (pipeline, role) ->
-                                childrenThatReplace("service", "pipelines", pipeline, role));
-        notes.addAll(planner.connect(read(config), processors, pipelines));
-        if (request.entry().name().equals(CountTemplate.ENTRY)) {
-            notes.addAll(
-                    new AfterCountPlanner(request.name(), values, outline, writer)
-                            .connect(pipelines.keySet(), children()));
-        }
-    }
-
-    /** A connector that a child blueprint leaves without a receiving pipeline stops a collector. */
-    private String hostActions(String pipeline) {
-        boolean isSetLater = outline.setsHostName(pipeline);
-        String actions = request.entry().configuration().hostName().actions(isSetLater);
-        String children = childrenThatReplace("service", "pipelines", pipeline, "receivers");
-        if (actions.isEmpty() || children.isEmpty()) {
-            return actions;
-        }
-        notes.add(
-                "the new data has %s host.name, because the receivers of %s are replaced in %s; add the entry there instead"
-                        .formatted(isSetLater ? "the collector's" : "no", pipeline, children));
-        return "";
     }
 
     /** The blueprints below this one that state or remove a list, separated by commas. */
@@ -300,97 +282,22 @@ public final class AdditionPlanner {
                 .toList();
     }
 
-    /** A definition that the user wrote or edited stays, because stored data is where it says. */
-    private void addStateDirectory(Condition needed) {
-        String id = SharedConfig.STATE_EXTENSION;
-        Condition defined = outline.keys("extensions").getOrDefault(id, Condition.NEVER);
-        if (defined.equals(Condition.ALWAYS)) {
-            return;
-        }
-        Value standard = read(SharedConfig.STATE).at("extensions").at(id);
-        Condition when =
-                defined.isPossible()
-                        ? needed.unless(
-                                outline.writes(each -> !each.equals(standard), "extensions", id))
-                        : needed;
-        writer.addFragment("state", when, SharedConfig.STATE, List.of(id));
-        String children = childrenThatReplace("service", "extensions");
-        if (!children.isEmpty()) {
-            notes.add(
-                    "service::extensions is replaced in %s; add %s to that list"
-                            .formatted(children, id));
-        }
-        if (!defined.isPossible()) {
-            notes.add(
-                    "the collector now needs a writable state directory. The installers and the"
-                            + " chart provide one; elsewhere it is collector-state in the supervisor's"
-                            + " working directory, unless MYRIARCH_STATE_DIRECTORY names another");
-        }
-    }
-
-    /** A stored queue is left alone: with other storage, the data in it would not be sent. */
-    private void configureExporters(String settings) {
-        Map<String, Condition> exporters = outline.keys("exporters");
-        exporters.remove(ExportNames.COPY_GUARD);
-        exporters.remove(RetryCopy.EXPORTER);
-        if (exporters.keySet().stream().noneMatch(outline::canStoreQueue)) {
-            throw invalid("the blueprint has no OTLP or Kafka exporter; add a destination first");
-        }
-        exporters.forEach((id, exists) -> {
-            Condition inMemory = exists.unless(outline.storesQueue(id));
-            if (!outline.canStoreQueue(id)) {
-                notes.add("the exporter %s is not changed".formatted(id));
-            } else if (inMemory.isPossible()) {
-                writer.configureExporter(inMemory, id, expand(settings));
-                notes.add(
-                        "the exporter %s now queues on disk and retries without a deadline"
-                                .formatted(id));
-            } else {
-                notes.add("the exporter %s keeps the stored queue that it has".formatted(id));
-            }
-        });
-    }
-
-    private Condition condition(String operand) {
-        return new Condition(request.name().expand(operand));
-    }
-
-    private void requireFreeId(ComponentKind kind, String id) {
-        if (outline.keys(kind.plural()).containsKey(id)) {
-            throw taken(kind.singular(), id);
-        }
-    }
-
-    /**
-     * Entries name a renamed component by its old name, which all supported releases accept. The
-     * new name replaces it when no affected sample agent is too old for it.
-     */
-    private String expand(String template) {
-        String named =
-                masking.expand(
-                        request.name().expand(FileReceiverTemplate.expand(template, values)));
-        String config = step.map(each -> each.expand(named)).orElse(named);
-        if (request.entry().name().equals(CountTemplate.ENTRY)) {
-            config = CountTemplate.expand(config, values, hasQueueBatch());
+    /** A renamed type gets its new name when no affected sample agent is too old for it. */
+    private List<String> chooseIds(EntryInstance instance, List<ComponentId> components) {
+        List<String> ids = new ArrayList<>();
+        if (instance.counts() && hasQueueBatch()) {
+            ids.add(instance.queueBatchId());
         }
         List<Optional<String>> versions =
                 affectedSamples().stream().map(SampleAgent::collectorVersion).toList();
-        if (versions.isEmpty()
-                || versions.stream()
-                        .anyMatch(each -> each.isEmpty() || ComponentAliases.isOlder(each))) {
-            return config;
+        if (!versions.isEmpty()
+                && versions.stream()
+                        .noneMatch(each -> each.isEmpty() || ComponentAliases.isOlder(each))) {
+            components.stream()
+                    .filter(each -> !each.withPresentName().equals(each.id()))
+                    .forEach(each -> ids.add(each.withPresentName()));
         }
-        for (ComponentKind kind : ComponentKind.values()) {
-            for (String id : ids(config, kind)) {
-                String type = BlueprintOutline.type(id);
-                String renamed =
-                        ComponentAliases.presentName(kind, type) + id.substring(type.length());
-                config =
-                        config.replace(" " + id + ":", " " + renamed + ":")
-                                .replace(" " + id + "]", " " + renamed + "]");
-            }
-        }
-        return config;
+        return ids;
     }
 
     /**
@@ -434,16 +341,6 @@ public final class AdditionPlanner {
             }
         }
         return samples;
-    }
-
-    private static Set<String> ids(String config, ComponentKind kind) {
-        return config.isEmpty()
-                ? Set.of()
-                : read(config).at(kind.plural()).entriesOrEmpty().keySet();
-    }
-
-    private static Value read(String config) {
-        return YamlReader.read(config, YamlLimits.defaults()).getFirst().toValue();
     }
 
     static Blueprint parse(String name, String spec) {

@@ -3,7 +3,9 @@ package dev.myriarch.delivery.catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.ChartNeeds;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
+import dev.myriarch.fleet.blueprint.expansion.EntryInstance;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.output.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +47,13 @@ public record AdditionRequest(
                     });
         }
         return new AdditionRequest(entry, blueprint, name, fitted, pipelines);
+    }
+
+    /**
+     * @param resolved the values of all parameters
+     */
+    EntryInstance instance(Map<String, Value> resolved) {
+        return new EntryInstance(entry, name, resolved, pipelines, List.of());
     }
 
     /** The command that makes this addition, for a POSIX shell. */

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.catalogue;
 
 import dev.myriarch.fleet.blueprint.Chain;
+import dev.myriarch.fleet.blueprint.expansion.BlueprintOutline;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
@@ -18,14 +19,14 @@ public final class ChildProcessorOrder {
      * @throws MyriarchException if listing {@code id} as a step would reorder a child's pipeline
      */
     public static void requireKept(Snapshot snapshot, Chain parent, String pipeline, String id) {
-        List<String> own = members(snapshot, parent, pipeline);
+        List<String> own = members(parent, pipeline);
         List<Chain> children =
                 snapshot.blueprints().all().stream()
                         .flatMap(each -> snapshot.blueprints().chain(each.name()).stream())
                         .filter(each -> each.layers().contains(parent.leaf()))
                         .toList();
         for (Chain child : children) {
-            List<String> passed = untilBatch(members(snapshot, child, pipeline), id);
+            List<String> passed = untilBatch(members(child, pipeline), id);
             passed.removeAll(own);
             child.steps().stream()
                     .filter(step -> step.use().isEmpty() && step.pipeline().equals(pipeline))
@@ -59,8 +60,7 @@ public final class ChildProcessorOrder {
         return later;
     }
 
-    private static List<String> members(Snapshot snapshot, Chain chain, String pipeline) {
-        return new BlueprintOutline(chain, name -> AdditionPlanner.object(snapshot, name))
-                .possibleMembers(pipeline, "processors");
+    private static List<String> members(Chain chain, String pipeline) {
+        return new BlueprintOutline(chain).possibleMembers(pipeline, "processors");
     }
 }

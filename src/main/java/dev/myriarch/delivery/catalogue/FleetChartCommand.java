@@ -7,6 +7,7 @@ import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.ChartMode;
 import dev.myriarch.fleet.blueprint.entry.ChartNeeds;
+import dev.myriarch.fleet.blueprint.expansion.BlueprintOutline;
 import dev.myriarch.fleet.blueprint.render.RenderRequest.AgentContext;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Fleet;

@@ -58,7 +58,8 @@ final class FragmentBeforeSteps {
                 addition.fragments(),
                 addition.parsed(),
                 addition.pipelines(),
-                notes);
+                notes,
+                addition.reference());
     }
 
     private static boolean mustRunFirst(Step step, Stage pasted, List<RequiredProcessor> required) {

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.catalogue;
 
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry.Category;
+import dev.myriarch.fleet.blueprint.expansion.BlueprintOutline;
 import dev.myriarch.lib.base.names.ExportNames;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -5,6 +5,7 @@ import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.blueprint.entry.Condition;
 import dev.myriarch.fleet.blueprint.entry.SourceMarkConfig;
+import dev.myriarch.fleet.blueprint.expansion.BlueprintOutline;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import java.util.ArrayDeque;

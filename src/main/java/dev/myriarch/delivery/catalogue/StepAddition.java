@@ -81,6 +81,7 @@ public record StepAddition(
                 Stream.concat(old.fragments().stream(), added.fragments().stream()).toList(),
                 old.remove(),
                 steps,
+                old.references(),
                 old.origin());
     }
 

@@ -10,6 +10,8 @@ import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.blueprint.entry.ProcessingStep;
 import dev.myriarch.fleet.blueprint.entry.ProcessingStep.Stage;
 import dev.myriarch.fleet.blueprint.entry.StepEntries;
+import dev.myriarch.fleet.blueprint.expansion.BlueprintOutline;
+import dev.myriarch.fleet.blueprint.expansion.PipelineChoice;
 import dev.myriarch.fleet.blueprint.render.RequiredProcessor;
 import dev.myriarch.fleet.blueprint.render.StepSequence;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -40,7 +42,7 @@ final class StepAdditionPlanner {
         this.snapshot = snapshot;
         this.request = request;
         this.chain = chain;
-        this.outline = new BlueprintOutline(chain, name -> AdditionPlanner.object(snapshot, name));
+        this.outline = new BlueprintOutline(chain);
         this.required = AdditionPlanner.requiredProcessors(snapshot, request.blueprint());
         this.stage = request.entry().step().map(ProcessingStep::stage).orElse(Stage.RECORDS);
     }
@@ -71,7 +73,7 @@ final class StepAdditionPlanner {
         Set<String> pipelines =
                 (entry.step().isPresent()
                                 ? new StepPlanner(request, values, outline, required).pipelines()
-                                : PipelineChoice.of(request, values, outline))
+                                : PipelineChoice.of(request.instance(values), outline))
                         .keySet();
         notes.addAll(SideEffects.of(entry, outline, pipelines));
         notes.addAll(new MaskTemplate(entry, request.name(), values).notes());

@@ -5,6 +5,7 @@ import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.fleet.blueprint.entry.ProcessingStep;
 import dev.myriarch.fleet.blueprint.entry.ProcessingStep.Stage;
+import dev.myriarch.fleet.blueprint.expansion.BlueprintOutline;
 import dev.myriarch.lib.base.names.MaskNames;
 import dev.myriarch.lib.json.Json;
 import java.util.List;

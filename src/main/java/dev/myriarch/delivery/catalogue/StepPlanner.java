@@ -6,6 +6,10 @@ import dev.myriarch.fleet.blueprint.entry.FlowYaml;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.blueprint.entry.ProcessingStep;
 import dev.myriarch.fleet.blueprint.entry.StepTemplate;
+import dev.myriarch.fleet.blueprint.expansion.BlueprintOutline;
+import dev.myriarch.fleet.blueprint.expansion.FragmentWriter;
+import dev.myriarch.fleet.blueprint.expansion.PastedStep;
+import dev.myriarch.fleet.blueprint.expansion.PipelineChoice;
 import dev.myriarch.fleet.blueprint.render.RequiredProcessor;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
@@ -51,7 +55,7 @@ final class StepPlanner {
         this.request = request;
         this.step = request.entry().step().orElseThrow();
         this.outline = outline;
-        this.pipelines = new LinkedHashMap<>(PipelineChoice.of(request, values, outline));
+        this.pipelines = new LinkedHashMap<>(PipelineChoice.of(request.instance(values), outline));
         this.routes =
                 routes(
                         step,
@@ -85,7 +89,29 @@ final class StepPlanner {
         return pipelines;
     }
 
-    String expand(String config) {
+    /**
+     * @param children the blueprints that extend this one
+     */
+    PastedStep pasted(List<Chain> children) {
+        return new PastedStep() {
+            @Override
+            public String expand(String config) {
+                return StepPlanner.this.expand(config);
+            }
+
+            @Override
+            public List<String> anchors(String pipeline) {
+                return StepPlanner.this.anchors(pipeline);
+            }
+
+            @Override
+            public void writeSources(FragmentWriter writer) {
+                StepPlanner.this.writeSources(writer, children);
+            }
+        };
+    }
+
+    private String expand(String config) {
         return template.expand(config.replace("<id>", request.name().idName(request.entry())));
     }
 
@@ -113,10 +139,7 @@ final class StepPlanner {
         }
     }
 
-    /**
-     * @param children the blueprints that extend this one
-     */
-    void writeSources(FragmentWriter writer, List<Chain> children) {
+    private void writeSources(FragmentWriter writer, List<Chain> children) {
         if (step.operator().isPresent()) {
             routes.stream()
                     .map(SourceRoute::receiver)

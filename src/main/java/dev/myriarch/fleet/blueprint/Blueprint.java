@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param fragments in file order
  * @param remove confmap paths that are deleted after config and fragments
  * @param steps of all pipelines, in file order; expanded after all layers are merged
+ * @param references sources, then destinations; in a {@link BlueprintLibrary}, the parameters and
+ *     fragments that they generate follow the written ones
  */
 public record Blueprint(
         String name,
@@ -23,6 +25,7 @@ public record Blueprint(
         List<Fragment> fragments,
         List<String> remove,
         List<Step> steps,
+        List<Reference> references,
         Origin origin) {
     public Blueprint {
         Objects.requireNonNull(name, "name");
@@ -33,6 +36,24 @@ public record Blueprint(
         fragments = List.copyOf(fragments);
         remove = List.copyOf(remove);
         steps = List.copyOf(steps);
+        references = List.copyOf(references);
+    }
+
+    public Blueprint with(
+            List<BlueprintParameter> newParameters,
+            List<Fragment> newFragments,
+            List<Reference> newReferences) {
+        return new Blueprint(
+                name,
+                parent,
+                newParameters,
+                config,
+                lists,
+                newFragments,
+                remove,
+                steps,
+                newReferences,
+                origin);
     }
 
     /** The name after {@code extends}, and where it is. */

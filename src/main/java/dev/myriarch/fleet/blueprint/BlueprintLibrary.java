@@ -5,6 +5,7 @@ import dev.myriarch.platform.domain.IssueCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,16 +15,32 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** All blueprints of a snapshot with their chains worked out. Immutable. */
+/**
+ * All blueprints of a snapshot with their chains worked out and their references expanded.
+ * Immutable.
+ */
 public final class BlueprintLibrary {
     private final Map<String, Blueprint> blueprints = new TreeMap<>();
     private final Map<String, Chain> chains = new TreeMap<>();
     private final List<Finding> findings = new ArrayList<>();
 
+    /** Turns the references of a blueprint into parameters and fragments. */
+    public interface Expander {
+        /**
+         * @param chain the expanded parents, then the blueprint as it is written
+         * @return empty if an error was added to {@code findings}
+         */
+        Optional<Blueprint> expand(Chain chain, List<Finding> findings);
+    }
+
     /** Names must be unique; what is wrong with chains is in {@link #findings()}. */
-    public BlueprintLibrary(Collection<Blueprint> blueprints) {
+    public BlueprintLibrary(Collection<Blueprint> blueprints, Expander expander) {
         blueprints.forEach(blueprint -> this.blueprints.put(blueprint.name(), blueprint));
-        this.blueprints.values().forEach(this::resolve);
+        this.blueprints.values().stream()
+                .flatMap(leaf -> layers(leaf).stream())
+                .sorted(Comparator.comparingInt(List::size))
+                .toList()
+                .forEach(layers -> resolve(layers, expander));
     }
 
     public Optional<Blueprint> find(String name) {
@@ -39,12 +56,15 @@ public final class BlueprintLibrary {
         return Optional.ofNullable(chains.get(name));
     }
 
-    /** blueprint_not_found, extends_cycle and parameter_type_conflict, each once. */
+    /**
+     * blueprint_not_found, extends_cycle, parameter_type_conflict and invalid_reference, each once.
+     */
     public List<Finding> findings() {
         return List.copyOf(findings);
     }
 
-    private void resolve(Blueprint leaf) {
+    /** From root to leaf; empty if a parent is missing or the parents form a cycle. */
+    private Optional<List<Blueprint>> layers(Blueprint leaf) {
         Deque<Blueprint> layers = new ArrayDeque<>();
         Set<String> names = new LinkedHashSet<>();
         Optional<Blueprint> next = Optional.of(leaf);
@@ -53,19 +73,39 @@ public final class BlueprintLibrary {
             layers.addFirst(blueprint);
             names.add(blueprint.name());
             if (blueprint.parent().isEmpty()) {
-                declare(leaf, List.copyOf(layers));
-                return;
+                return Optional.of(List.copyOf(layers));
             }
             Blueprint.Parent parent = blueprint.parent().get();
             if (names.contains(parent.name())) {
                 reportCycle(leaf, parent, names);
-                return;
+                return Optional.empty();
             }
             next = find(parent.name());
             if (next.isEmpty() && blueprint.name().equals(leaf.name())) {
                 findings.add(notFound(parent.name(), parent.origin()));
             }
         }
+        return Optional.empty();
+    }
+
+    /** The parents are resolved already. */
+    private void resolve(List<Blueprint> written, Expander expander) {
+        Blueprint leaf = written.getLast();
+        List<Blueprint> layers = new ArrayList<>();
+        written.forEach(layer -> layers.add(blueprints.getOrDefault(layer.name(), layer)));
+        boolean hasSoundParents =
+                leaf.parent().stream().allMatch(each -> chains.containsKey(each.name()));
+        Optional<Chain> declared = declare(leaf, layers).filter(_ -> hasSoundParents);
+        if (leaf.references().isEmpty()) {
+            declared.ifPresent(chain -> chains.put(leaf.name(), chain));
+            return;
+        }
+        declared.flatMap(chain -> expander.expand(chain, findings))
+                .ifPresent(expanded -> {
+                    blueprints.put(leaf.name(), expanded);
+                    layers.set(layers.size() - 1, expanded);
+                    declare(expanded, layers).ifPresent(chain -> chains.put(leaf.name(), chain));
+                });
     }
 
     private void reportCycle(Blueprint leaf, Blueprint.Parent parent, Set<String> names) {
@@ -79,7 +119,7 @@ public final class BlueprintLibrary {
         }
     }
 
-    private void declare(Blueprint leaf, List<Blueprint> layers) {
+    private Optional<Chain> declare(Blueprint leaf, List<Blueprint> layers) {
         Map<String, BlueprintParameter> parameters = new LinkedHashMap<>();
         boolean sound = true;
         for (Blueprint layer : layers) {
@@ -91,9 +131,7 @@ public final class BlueprintLibrary {
                 }
             }
         }
-        if (sound) {
-            chains.put(leaf.name(), new Chain(layers, parameters));
-        }
+        return sound ? Optional.of(new Chain(layers, parameters)) : Optional.empty();
     }
 
     private void reportConflict(

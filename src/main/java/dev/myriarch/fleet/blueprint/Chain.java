@@ -31,6 +31,11 @@ public record Chain(List<Blueprint> layers, Map<String, BlueprintParameter> para
         return layers.stream().flatMap(layer -> layer.steps().stream()).toList();
     }
 
+    /** The sources and destinations of all layers. */
+    public List<Reference> references() {
+        return layers.stream().flatMap(layer -> layer.references().stream()).toList();
+    }
+
     /** The keys that any layer or fragment writes at a path, also for other agents. */
     public Set<String> writtenKeys(List<String> path) {
         Set<String> keys = new TreeSet<>();

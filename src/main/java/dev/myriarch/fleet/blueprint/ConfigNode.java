@@ -99,18 +99,29 @@ public sealed interface ConfigNode {
 
     /** The value without positions. The tree must be evaluated: it holds no template. */
     default Value toValue() {
+        return toValue(false);
+    }
+
+    /** The value as it is written, with each template as its text. */
+    default Value written() {
+        return toValue(true);
+    }
+
+    private Value toValue(boolean withTemplates) {
         return switch (this) {
             case MapNode(_, var entries) -> {
                 Map<String, Value> values = new LinkedHashMap<>();
-                entries.forEach((key, entry) -> values.put(key, entry.value().toValue()));
+                entries.forEach(
+                        (key, entry) -> values.put(key, entry.value().toValue(withTemplates)));
                 yield new Value.Mapping(values);
             }
             case ListNode(_, var elements) -> {
                 List<Value> values = new ArrayList<>(elements.size());
-                elements.forEach(element -> values.add(element.toValue()));
+                elements.forEach(element -> values.add(element.toValue(withTemplates)));
                 yield new Value.Sequence(values);
             }
             case ScalarLeaf(_, var value) -> value;
+            case TemplateLeaf(_, var template) when withTemplates -> Value.of(template.source());
             case TemplateLeaf _ -> throw new IllegalStateException("a template is left");
         };
     }

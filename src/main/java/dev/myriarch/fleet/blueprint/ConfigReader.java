@@ -20,9 +20,11 @@ import java.util.Optional;
 /** Makes configuration trees of YAML: positions are kept, templates parsed. */
 public final class ConfigReader {
     private final Origin base;
+    private final boolean keepsPositions;
     private final List<Finding> findings;
 
-    private ConfigReader(Origin base, List<Finding> findings) {
+    private ConfigReader(Origin base, boolean keepsPositions, List<Finding> findings) {
+        this.keepsPositions = keepsPositions;
         this.base = base;
         this.findings = findings;
     }
@@ -42,7 +44,12 @@ public final class ConfigReader {
 
     /** The same for a part of a configuration, which need not be a map. */
     public static ConfigNode readValue(YamlNode node, Origin origin, List<Finding> findings) {
-        return new ConfigReader(origin, findings).convert(node, origin.path());
+        return new ConfigReader(origin, true, findings).convert(node, origin.path());
+    }
+
+    /** The same for YAML that no file holds: all of it gets the line of {@code origin}. */
+    public static ConfigNode readGenerated(YamlNode node, Origin origin, List<Finding> findings) {
+        return new ConfigReader(origin, false, findings).convert(node, origin.path());
     }
 
     public static Finding invalidKey(String key, Origin origin) {
@@ -54,7 +61,9 @@ public final class ConfigReader {
     }
 
     private Origin at(Position position, String path) {
-        return base.at(position.line(), position.column(), path);
+        return keepsPositions
+                ? base.at(position.line(), position.column(), path)
+                : base.at(base.line(), base.column(), path);
     }
 
     private ConfigNode convert(YamlNode node, String path) {

@@ -14,11 +14,13 @@ public final class Template {
     /** For messages: how a text gets two brackets that are no template. */
     public static final String ESCAPE = "a literal [[ is written [[ \"[[\" ]]";
 
+    private final String source;
     private final List<Node> nodes;
     private final Optional<Expression.Pipeline> whole;
     private final TemplateReferences references;
 
-    private Template(List<Node> nodes, Optional<Expression.Pipeline> whole) {
+    private Template(String source, List<Node> nodes, Optional<Expression.Pipeline> whole) {
+        this.source = source;
         this.nodes = nodes;
         this.whole = whole;
         this.references = ReferenceCollector.collect(nodes);
@@ -60,7 +62,7 @@ public final class Template {
      */
     public static Template parse(String text) throws TemplateException {
         TemplateParser.Parsed parsed = TemplateParser.parse(text);
-        return new Template(parsed.nodes(), wholeExpression(parsed));
+        return new Template(text, parsed.nodes(), wholeExpression(parsed));
     }
 
     /** The pipeline of a text that is, apart from white space around it, exactly one action. */
@@ -76,6 +78,11 @@ public final class Template {
             }
         }
         return parsed.actions() == 1 ? whole : Optional.empty();
+    }
+
+    /** The text that was parsed. */
+    public String source() {
+        return source;
     }
 
     /** Whether the result keeps its type: the trimmed text is exactly one {@code [[ … ]]}. */

@@ -117,6 +117,7 @@ record FragmentGroup(
                         fragments,
                         old.remove(),
                         old.steps(),
+                        old.references(),
                         old.origin()));
     }
 

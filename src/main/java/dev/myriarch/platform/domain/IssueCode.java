@@ -421,6 +421,15 @@ public enum IssueCode implements LowerCaseEnum {
                 before: batch    # the pipeline has no batch
             """,
             "Correct the path or the element. If either exists only for some agents, move the edit to a fragment with the same condition."),
+    INVALID_REFERENCE(
+            Weight.ERROR,
+            "A source or destination names an unknown entry, argument, pipeline or ID, has an invalid value, or repeats a name or a component's ID.",
+            """
+            sources:
+              - use: log-file
+                pipelines: [logs]
+            """,
+            "Correct the source or destination; myrctl add ENTRY lists its arguments. For an entry of a newer release, upgrade myrctl and all server replicas."),
     INVALID_STEP(
             Weight.BOTH,
             "A step names an unknown entry, version, argument, pipeline or source, has an invalid value, or repeats a name or a processor's ID.",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
+import dev.myriarch.fleet.blueprint.expansion.BlueprintOutline;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ExportNames;
 import dev.myriarch.lib.base.names.RetryCopy;

@@ -86,6 +86,8 @@ public final class WrongObjects {
                 rendered("steps: {logs: [{use: mask@2, when: '[[ 1 ]]'}]}\n", config()),
                 rendered("steps: {logs: [{use: mask@2, when: '[[ .params.no ]]'}]}\n", config()),
                 rendered("steps: {logs: [{use: sample-logs@1}, {use: parse-json@1}]}\n", config()),
+                blueprint("sources: [{use: nope, pipelines: [logs]}]\n"),
+                blueprint("destinations: [{use: loki, pipelines: [logs]}]\n"),
                 blueprint("lists: [{path: a}]\nfragments: [{name: a, lists: [{path: a}]}]\n"),
                 rendered("fragments: [{name: a, when: \"[[ 1 ]]\"}]\n", config()),
                 rendered("fragments: [{name: a, when: \"[[ .params.no ]]\"}]\n", config()),

@@ -226,11 +226,20 @@ final class AddCommandTest {
         CommandRun run =
                 CommandRun.in(folder, "add", "journald", "--blueprint", "parent", "--dry-run");
 
-        assertThat(run.out()).contains("add: [journald]").doesNotContain("forward/");
-        assertThat(run.err())
-                .contains(
-                        "receivers of logs are replaced in child",
-                        "service::extensions is replaced in child");
+        assertThat(run.out()).isEmpty();
+        assertThat(run.err()).contains("receivers of logs are replaced in child; add the entry to");
+        assertThat(
+                        CommandRun.in(
+                                        folder,
+                                        "add",
+                                        "loki",
+                                        "--blueprint",
+                                        "parent",
+                                        "--dry-run",
+                                        "--param",
+                                        "endpoint=http://loki:3100/otlp")
+                                .err())
+                .contains("service::extensions is replaced in child");
     }
 
     @Test

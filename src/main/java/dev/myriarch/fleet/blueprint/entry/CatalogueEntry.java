@@ -1,10 +1,15 @@
 package dev.myriarch.fleet.blueprint.entry;
 
+import dev.myriarch.fleet.blueprint.BlueprintParameter;
+import dev.myriarch.fleet.blueprint.Origin;
+import dev.myriarch.fleet.blueprint.TextPattern;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.LowerCaseEnum;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * An entry of the catalogue. Its texts hold the placeholders of {@link InstanceName}.
@@ -104,6 +109,28 @@ public record CatalogueEntry(
                 Value value,
                 Value.Mapping constraints) {
             this(name, type, description, required, value, constraints, ParameterSyntax.SETTING);
+        }
+
+        /** As a blueprint declares it. */
+        public BlueprintParameter declaration(
+                String fullName, String fullDescription, Value defaultValue, Origin origin) {
+            Function<String, Optional<String>> rule =
+                    key ->
+                            Optional.ofNullable(constraints.entries().get(key))
+                                    .map(ParameterValues::text);
+            return new BlueprintParameter(
+                    fullName,
+                    BlueprintParameter.Type.valueOf(type.toUpperCase(Locale.ROOT)),
+                    fullDescription,
+                    false,
+                    Optional.of(defaultValue),
+                    new BlueprintParameter.Constraints(
+                            constraints.at("enum").elementsOrEmpty(),
+                            rule.apply("pattern").map(TextPattern::compile),
+                            rule.apply("min").map(BigDecimal::new),
+                            rule.apply("max").map(BigDecimal::new)),
+                    Optional.empty(),
+                    origin);
         }
     }
 

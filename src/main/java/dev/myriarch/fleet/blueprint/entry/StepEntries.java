@@ -82,7 +82,12 @@ public final class StepEntries {
             return "remove-secrets is not a step; use mask";
         }
         if (Catalogue.bundled().entries().stream().anyMatch(each -> each.name().equals(entry))) {
-            return "%s is not a step; \"myrctl add %1$s\" adds it as a fragment".formatted(entry);
+            return ReferenceEntries.role(Catalogue.bundled().entry(entry))
+                    .map(role ->
+                            "%s is not a step; list it under %s".formatted(entry, role.field()))
+                    .orElse(
+                            "%s is not a step; \"myrctl add %1$s\" adds it as a fragment"
+                                    .formatted(entry));
         }
         String hint = Nearest.hint(entry, latest.keySet());
         return "the catalogue has no step "

@@ -20,12 +20,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The layers of one rendering in order, with the values that each layer set or deleted. Immutable.
  */
 final class MergeHistory {
-    private final List<Layer> layers = new ArrayList<>();
+    private final List<LayerOrder.Part> parts = new ArrayList<>();
     private final Map<Origin, String> layersByOrigin = new HashMap<>();
     private final List<Provenance.Removal> removals = new ArrayList<>();
 
@@ -33,17 +34,6 @@ final class MergeHistory {
     private final Set<Origin> added = new HashSet<>();
 
     private MergeHistory() {}
-
-    /**
-     * @param origin where it begins
-     * @param condition of a fragment that has one
-     */
-    record Layer(
-            String name,
-            Origin origin,
-            MapNode config,
-            List<ListEdit> lists,
-            Optional<Template> condition) {}
 
     /**
      * @param active names of the layers that were merged
@@ -58,61 +48,24 @@ final class MergeHistory {
         Set<String> names = new HashSet<>(active);
         MapNode tree = ConfigNode.emptyMap(chain.leaf().config().origin());
         for (Blueprint blueprint : chain.layers()) {
-            String name = blueprint.name();
-            tree =
-                    history.merge(
-                            tree,
-                            new Layer(
-                                    name,
-                                    blueprint.origin(),
-                                    blueprint.config(),
-                                    blueprint.lists(),
-                                    Optional.empty()));
-            for (Fragment fragment : blueprint.fragments()) {
-                String fragmentName = name + "#" + fragment.name();
-                if (names.contains(fragmentName)) {
-                    tree =
-                            history.merge(
-                                    tree,
-                                    new Layer(
-                                            fragmentName,
-                                            fragment.origin(),
-                                            fragment.config(),
-                                            fragment.lists(),
-                                            fragment.when()));
-                    tree = history.remove(tree, fragment.remove(), fragmentName);
-                }
+            Predicate<Fragment> isActive =
+                    each -> names.contains(LayerOrder.name(blueprint.name(), each));
+            for (LayerOrder.Part part : LayerOrder.of(blueprint, isActive)) {
+                tree = history.remove(history.merge(tree, part), part.remove(), part.layer());
             }
-            tree = history.remove(tree, blueprint.remove(), name);
         }
         for (RenderedStep each : steps) {
-            Origin origin = each.step().origin();
-            history.merge(
-                    tree,
-                    new Layer(
-                            each.layer(),
-                            origin,
-                            ConfigNode.emptyMap(origin),
-                            List.of(),
-                            each.step().when()));
-            history.added.add(origin);
+            history.addLayer(each.layer(), each.step().origin(), each.step().when());
+            history.added.add(each.step().origin());
         }
-        if (selfTelemetry.isPresent()) {
-            Origin origin = selfTelemetry.get();
-            history.merge(
-                    tree,
-                    new Layer(
-                            "selfTelemetry",
-                            origin,
-                            ConfigNode.emptyMap(origin),
-                            List.of(),
-                            Optional.empty()));
-        }
+        selfTelemetry.ifPresent(
+                origin -> history.addLayer("selfTelemetry", origin, Optional.empty()));
         return history;
     }
 
-    List<Layer> layers() {
-        return layers;
+    /** The first part of each layer. */
+    List<LayerOrder.Part> layers() {
+        return parts.stream().filter(part -> !part.isContinuation()).toList();
     }
 
     List<Provenance.Removal> removals() {
@@ -130,39 +83,54 @@ final class MergeHistory {
             return List.of();
         }
         List<Provenance.Earlier> earlier = new ArrayList<>();
-        for (Layer each : layers) {
-            if (each.name().equals(layer)) {
+        for (LayerOrder.Part each : parts) {
+            if (each.layer().equals(layer)) {
                 return earlier.reversed();
             }
             each.config()
                     .find(written)
                     .ifPresent(node ->
-                            earlier.add(new Provenance.Earlier(each.name(), node.origin())));
+                            earlier.add(new Provenance.Earlier(each.layer(), node.origin())));
             each.lists().stream()
                     .filter(edit -> edit.add().isPresent() && edit.path().equals(written))
                     .forEach(edit ->
-                            earlier.add(new Provenance.Earlier(each.name(), edit.origin())));
+                            earlier.add(new Provenance.Earlier(each.layer(), edit.origin())));
         }
         return List.of();
     }
 
-    private MapNode merge(MapNode tree, Layer layer) {
-        layers.add(layer);
-        forEachOrigin(layer.config(), origin -> layersByOrigin.put(origin, layer.name()));
-        for (ListEdit edit : layer.lists()) {
-            layersByOrigin.put(edit.origin(), layer.name());
+    /** A layer whose values the renderer writes. */
+    private void addLayer(String name, Origin origin, Optional<Template> when) {
+        parts.add(
+                new LayerOrder.Part(
+                        name,
+                        false,
+                        origin,
+                        when,
+                        ConfigNode.emptyMap(origin),
+                        List.of(),
+                        List.of()));
+        layersByOrigin.put(origin, name);
+    }
+
+    private MapNode merge(MapNode tree, LayerOrder.Part part) {
+        parts.add(part);
+        if (!part.isContinuation()) {
+            forEachOrigin(part.config(), origin -> layersByOrigin.put(origin, part.layer()));
+        }
+        for (ListEdit edit : part.lists()) {
+            layersByOrigin.put(edit.origin(), part.layer());
             edit.add()
                     .ifPresent(node ->
                             forEachOrigin(
                                     node,
                                     origin -> {
-                                        layersByOrigin.put(origin, layer.name());
+                                        layersByOrigin.put(origin, part.layer());
                                         added.add(origin);
                                     }));
         }
         // The rendering succeeded, so there are no findings.
-        return new PendingListEdits(new ArrayList<>())
-                .merge(tree, layer.name(), layer.config(), layer.lists());
+        return new PendingListEdits(new ArrayList<>()).merge(tree, part);
     }
 
     private static void forEachOrigin(ConfigNode node, Consumer<Origin> action) {

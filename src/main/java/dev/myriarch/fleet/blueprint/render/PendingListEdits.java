@@ -43,17 +43,18 @@ final class PendingListEdits {
         return replacements;
     }
 
-    /** Merges one layer, and creates the missing lists that its edits add to. */
-    MapNode merge(MapNode base, String layer, MapNode config, List<ListEdit> edits) {
+    /** Merges one part, and creates the missing lists that its edits add to. */
+    MapNode merge(MapNode base, LayerOrder.Part part) {
+        MapNode config = part.config();
         recordReplacements(base, config);
-        MapNode tree = ConfigMerge.merge(base, config);
+        MapNode tree = part.isContinuation() ? base : ConfigMerge.merge(base, config);
         byPath.keySet().removeIf(path -> config.find(path).isPresent());
         discardDeleted(tree);
-        for (ListEdit edit : edits) {
+        for (ListEdit edit : part.lists()) {
             tree = edit.add().isPresent() ? withList(tree, edit) : tree;
             if (tree.find(edit.path()).filter(node -> !node.isNull()).isPresent()) {
                 byPath.computeIfAbsent(edit.path(), _ -> new ArrayList<>())
-                        .add(new LayerEdit(layer, edit));
+                        .add(new LayerEdit(part.layer(), edit));
             }
         }
         return tree;

@@ -180,9 +180,9 @@ final class ProvenanceWalk {
         return history.layers().stream()
                 .map(each ->
                         new Provenance.Layer(
-                                each.name(),
+                                each.layer(),
                                 each.origin(),
-                                each.condition()
+                                each.when()
                                         .map(when -> reads(when.references()))
                                         .orElse(Provenance.Reads.NOTHING)))
                 .toList();

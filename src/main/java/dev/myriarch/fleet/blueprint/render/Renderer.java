@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Renders blueprints. Deterministic: the same blueprints and request give the same bytes, on the
@@ -293,12 +294,11 @@ public final class Renderer {
         findings.addAll(
                 CollectorConfig.check(
                         tree, key.components(), key.collectorVersion(), trace.basis()));
-        // A step's version fixes the names of its types, so its author cannot rename them.
+        // The catalogue chooses the names of these types, so the blueprint's author need not.
         findings.removeIf(each ->
                 each.code() == IssueCode.DEPRECATED_COMPONENT
                         && !each.isError()
-                        && trace.steps().stream()
-                                .anyMatch(step -> step.step().origin().equals(each.origin())));
+                        && isGenerated(each.origin(), trace));
         if (hasErrors(findings)) {
             return new RenderResult.Failed(findings);
         }
@@ -318,6 +318,11 @@ public final class Renderer {
                 trace.steps());
     }
 
+    private static boolean isGenerated(Origin origin, Trace trace) {
+        return trace.steps().stream().anyMatch(step -> step.step().origin().equals(origin))
+                || trace.chain().references().stream().anyMatch(each -> each.generates(origin));
+    }
+
     private static TemplateData data(Chain chain, RenderRequest request, Value.Mapping params) {
         return new TemplateData(
                 params,
@@ -335,22 +340,21 @@ public final class Renderer {
             PendingListEdits edits,
             List<Finding> findings) {
         MapNode tree = ConfigNode.emptyMap(chain.leaf().config().origin());
+        Predicate<Fragment> isActive =
+                each ->
+                        isActive(
+                                each.when(),
+                                "fragment " + each.name(),
+                                each.origin(),
+                                data,
+                                findings);
         for (Blueprint layer : chain.layers()) {
-            layers.add(layer.name());
-            tree = edits.merge(tree, layer.name(), layer.config(), layer.lists());
-            for (Fragment fragment : layer.fragments()) {
-                if (isActive(
-                        fragment.when(),
-                        "fragment " + fragment.name(),
-                        fragment.origin(),
-                        data,
-                        findings)) {
-                    layers.add(layer.name() + "#" + fragment.name());
-                    tree = edits.merge(tree, layers.getLast(), fragment.config(), fragment.lists());
-                    tree = edits.remove(tree, fragment.remove());
+            for (LayerOrder.Part part : LayerOrder.of(layer, isActive)) {
+                if (!part.isContinuation()) {
+                    layers.add(part.layer());
                 }
+                tree = edits.remove(edits.merge(tree, part), part.remove());
             }
-            tree = edits.remove(tree, layer.remove());
         }
         return tree;
     }

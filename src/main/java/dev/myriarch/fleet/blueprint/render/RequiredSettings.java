@@ -176,7 +176,8 @@ public sealed interface RequiredSettings {
                                     config,
                                     lists,
                                     each.remove(),
-                                    each.origin()));
+                                    each.origin(),
+                                    each.isGenerated()));
                 }
             }
             layers.add(
@@ -189,6 +190,7 @@ public sealed interface RequiredSettings {
                             fragments,
                             layer.remove(),
                             layer.steps().stream().filter(required::isDefinedBy).toList(),
+                            List.of(),
                             layer.origin()));
         }
         return new Chain(layers, chain.parameters());

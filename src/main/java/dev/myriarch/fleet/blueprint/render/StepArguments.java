@@ -5,7 +5,6 @@ import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.fleet.blueprint.Step;
-import dev.myriarch.fleet.blueprint.TextPattern;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry.Parameter;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
@@ -16,14 +15,11 @@ import dev.myriarch.lib.base.Nearest;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.template.Template;
 import dev.myriarch.platform.domain.IssueCode;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Checks the arguments of a step against the parameters of its entry. Pure. */
 public final class StepArguments {
@@ -36,18 +32,7 @@ public final class StepArguments {
         List<String> names = parameters.stream().map(Parameter::name).toList();
         for (String key : step.inputs().keySet()) {
             if (!names.contains(key)) {
-                String hint = key.equals("enabled") ? "; use when" : Nearest.hint(key, names);
-                findings.add(
-                        error(
-                                step,
-                                key,
-                                "%s has no argument %s%s"
-                                        .formatted(
-                                                entry.name(),
-                                                Quote.of(key),
-                                                hint.isEmpty()
-                                                        ? "; it has " + String.join(", ", names)
-                                                        : hint)));
+                findings.add(error(step, key, unknown(entry, key, names)));
             }
         }
         if (!findings.isEmpty()) {
@@ -56,13 +41,7 @@ public final class StepArguments {
         for (Parameter parameter : parameters) {
             String key = parameter.name();
             if (parameter.required() && !step.inputs().containsKey(key)) {
-                findings.add(
-                        step.error(
-                                "%s needs the argument %s, such as with: {%2$s: %s}"
-                                        .formatted(
-                                                entry.name(),
-                                                key,
-                                                ParameterValues.yaml(parameter.value()))));
+                findings.add(step.error(missing(entry, parameter)));
             } else if (step.templated().contains(key) && !parameter.syntax().isDeclared()) {
                 findings.add(
                         error(
@@ -90,6 +69,22 @@ public final class StepArguments {
                                                     Nearest.hint(signal, entry.signals()))));
         }
         return findings;
+    }
+
+    /** The message for an argument that is not among the {@code names}. */
+    public static String unknown(CatalogueEntry entry, String key, List<String> names) {
+        String hint = key.equals("enabled") ? "; use when" : Nearest.hint(key, names);
+        return "%s has no argument %s%s"
+                .formatted(
+                        entry.name(),
+                        Quote.of(key),
+                        hint.isEmpty() ? "; it has " + String.join(", ", names) : hint);
+    }
+
+    /** The message for a required argument that is omitted. */
+    public static String missing(CatalogueEntry entry, Parameter parameter) {
+        return "%s needs the argument %s, such as with: {%2$s: %s}"
+                .formatted(entry.name(), parameter.name(), ParameterValues.yaml(parameter.value()));
     }
 
     /** The value of every parameter in one rendering; empty after an error. */
@@ -141,9 +136,7 @@ public final class StepArguments {
         for (Parameter parameter : entry.parameters()) {
             Value value = values.get(parameter.name());
             if (value != null) {
-                formProblem(parameter, value)
-                        .or(() -> ParameterRules.problem(declaration(parameter), value))
-                        .or(() -> parameter.syntax().problem(value, values))
+                problem(parameter, value, values)
                         .ifPresent(problem ->
                                 findings.add(
                                         error(
@@ -157,6 +150,20 @@ public final class StepArguments {
             }
         }
         return findings;
+    }
+
+    /**
+     * What is wrong with an argument of any entry, as the end of a sentence.
+     *
+     * @param values those of all parameters of the entry
+     */
+    public static Optional<String> problem(
+            Parameter parameter, Value value, Map<String, Value> values) {
+        BlueprintParameter declared =
+                parameter.declaration(parameter.name(), "", value, Origin.NONE);
+        return formProblem(parameter, value)
+                .or(() -> ParameterRules.problem(declared, value))
+                .or(() -> parameter.syntax().problem(value, values));
     }
 
     private static Optional<String> formProblem(Parameter parameter, Value value) {
@@ -182,25 +189,6 @@ public final class StepArguments {
                                 && text.isBlank()
                                 && !(value instanceof Value.Mapping));
         return isEmpty ? Optional.of("must not be empty") : Optional.empty();
-    }
-
-    private static BlueprintParameter declaration(Parameter parameter) {
-        Map<String, Value> rules = parameter.constraints().entries();
-        Function<String, Optional<String>> rule =
-                key -> Optional.ofNullable(rules.get(key)).map(ParameterValues::text);
-        return new BlueprintParameter(
-                parameter.name(),
-                BlueprintParameter.Type.valueOf(parameter.type().toUpperCase(Locale.ROOT)),
-                "",
-                parameter.required(),
-                Optional.empty(),
-                new BlueprintParameter.Constraints(
-                        parameter.constraints().at("enum").elementsOrEmpty(),
-                        rule.apply("pattern").map(TextPattern::compile),
-                        rule.apply("min").map(BigDecimal::new),
-                        rule.apply("max").map(BigDecimal::new)),
-                Optional.empty(),
-                Origin.NONE);
     }
 
     /** An error at the argument's line, or at the step's line if the argument is omitted. */

@@ -74,6 +74,7 @@ public final class RepositorySecrets {
         Set<FoundSecret> found = new LinkedHashSet<>();
         blueprints.values().forEach(each -> found.addAll(each.literals()));
         SecretRedactor finder = redactor.reportingTo(found::add);
+        library.all().forEach(blueprint -> find(blueprint, finder));
         objects.forEach(object -> find(object, finder));
         this.objects = objects;
         blueprints.values().forEach(each -> keys.addAll(each.keys()));
@@ -118,21 +119,23 @@ public final class RepositorySecrets {
         return Stream.concat(Stream.of(object.name(), object.meta().origin().file()), hosts);
     }
 
+    private void find(Blueprint blueprint, SecretRedactor finder) {
+        for (BlueprintParameter parameter : blueprint.parameters()) {
+            Stream.concat(
+                            parameter.defaultValue().stream(),
+                            parameter.constraints().allowed().stream())
+                    .forEach(value ->
+                            inputs(blueprint.name())
+                                    .redactParameter(parameter.name(), value, finder));
+        }
+    }
+
     private void find(RepositoryObject object, SecretRedactor finder) {
-        if (object instanceof BlueprintObject(_, _, _, Blueprint blueprint)) {
-            for (BlueprintParameter parameter : blueprint.parameters()) {
-                Stream.concat(
-                                parameter.defaultValue().stream(),
-                                parameter.constraints().allowed().stream())
-                        .forEach(value ->
-                                inputs(blueprint.name())
-                                        .redactParameter(parameter.name(), value, finder));
-            }
-        } else if (object instanceof Inventory inventory) {
+        if (object instanceof Inventory inventory) {
             inventory.entries().forEach(entry -> find(entry, _ -> finder));
         } else if (object instanceof SampleAgent sample) {
             sample.labels().forEach((name, value) -> allInputs.redactLabel(name, value, finder));
-        } else {
+        } else if (!(object instanceof BlueprintObject)) {
             LABEL.matcher(object.meta().content().toString())
                     .results()
                     .forEach(label -> selectedLabels.add(label.group(1)));

@@ -4,6 +4,7 @@ import dev.myriarch.fleet.blueprint.BlueprintLibrary;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.ParameterValue;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
+import dev.myriarch.fleet.blueprint.expansion.ReferenceExpander;
 import dev.myriarch.fleet.blueprint.render.Explanation;
 import dev.myriarch.fleet.blueprint.render.RenderRequest;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
@@ -105,9 +106,8 @@ public final class Snapshot {
         this.samples = of(SampleAgent.class);
         this.blueprints =
                 new BlueprintLibrary(
-                        of(BlueprintObject.class).stream()
-                                .map(BlueprintObject::blueprint)
-                                .toList());
+                        of(BlueprintObject.class).stream().map(BlueprintObject::blueprint).toList(),
+                        new ReferenceExpander());
         this.renderer = new Renderer(blueprints, fleets.size());
         this.publicUrl = SelfTelemetry.PLACEHOLDER_URL;
         this.secrets = new Lazy<>(() -> new RepositorySecrets(this.objects, blueprints));

@@ -54,6 +54,7 @@ final class BlueprintDecoder {
                         decoder.fragments(),
                         decoder.remove(spec),
                         new StepDecoder(issues).decode(spec),
+                        new ReferenceDecoder(issues).decode(spec),
                         meta.origin());
         return new BlueprintObject(
                 meta,
@@ -117,7 +118,8 @@ final class BlueprintDecoder {
                             config(view),
                             ListEditDecoder.decode(view, issues),
                             remove(view),
-                            when.isPresent() ? view.at("when") : view.origin()));
+                            when.isPresent() ? view.at("when") : view.origin(),
+                            false));
         }
         return fragments;
     }

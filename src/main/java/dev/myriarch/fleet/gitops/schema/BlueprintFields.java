@@ -156,6 +156,10 @@ final class BlueprintFields {
                                     "Arguments of the entry; myrctl add step ENTRY lists them."))
                     .exactlyOne("use", "processor");
 
+    static final ObjectType SOURCE = reference("log-files");
+
+    static final ObjectType DESTINATION = reference("loki");
+
     static final ObjectType SPEC =
             object(
                     DISPLAY_NAME,
@@ -167,6 +171,16 @@ final class BlueprintFields {
                                     IssueCode.PARAMETER_TYPE_CONFLICT,
                                     IssueCode.INVALID_PARAMETER_VALUE)
                             .wrongIs(IssueCode.INVALID_PARAMETER),
+                    optional(
+                                    "sources",
+                                    list(SOURCE),
+                                    "Sources from the catalogue. config overrides the settings of their components.")
+                            .raises(IssueCode.INVALID_REFERENCE),
+                    optional(
+                                    "destinations",
+                                    list(DESTINATION),
+                                    "Destinations and counters from the catalogue, connected in this order. config overrides the settings of their components.")
+                            .raises(IssueCode.INVALID_REFERENCE),
                     CONFIG,
                     LISTS,
                     optional(
@@ -186,4 +200,30 @@ final class BlueprintFields {
                                     IssueCode.UNKNOWN_COMPONENT));
 
     private BlueprintFields() {}
+
+    private static ObjectType reference(String example) {
+        return object(
+                required(
+                        "use",
+                        TEXT,
+                        "Catalogue entry, such as %s; myrctl add lists them.".formatted(example)),
+                optional(
+                        "name",
+                        TEXT,
+                        "Unique among the sources and destinations of the blueprint and its parents, and part of the IDs of components and the names of parameters; defaults to the entry's name."),
+                required("pipelines", list(TEXT), "IDs of the pipelines to join."),
+                optional(
+                        "id",
+                        ANY,
+                        "ID or list of IDs that give the entry's components the other name of a renamed type."),
+                optional(
+                                "hostSecrets",
+                                BOOL,
+                                "Whether credentials are host secrets instead of environment variables.")
+                        .or(NO),
+                optional(
+                        "with",
+                        FREE,
+                        "Arguments of the entry, without templates; myrctl add ENTRY lists them."));
+    }
 }

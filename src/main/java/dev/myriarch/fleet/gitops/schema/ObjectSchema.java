@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.gitops.schema;
 
+import dev.myriarch.fleet.blueprint.Reference;
 import dev.myriarch.fleet.gitops.model.ObjectKind;
 import dev.myriarch.fleet.gitops.model.ObjectMeta;
 import dev.myriarch.fleet.gitops.model.TextForm;
@@ -182,7 +183,11 @@ public final class ObjectSchema {
         schema.put("properties", new Value.Mapping(properties));
         schema.put("additionalProperties", Value.of(false));
         if (type.equals(BlueprintFields.STEP)) {
-            schema.put("allOf", StepSchema.rules());
+            schema.put("allOf", EntrySchema.steps());
+        } else if (type.equals(BlueprintFields.SOURCE)) {
+            schema.put("allOf", EntrySchema.references(Reference.Role.SOURCE));
+        } else if (type.equals(BlueprintFields.DESTINATION)) {
+            schema.put("allOf", EntrySchema.references(Reference.Role.DESTINATION));
         }
         if (!type.alternatives().isEmpty()) {
             List<Value> present = new ArrayList<>();

@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.gitops.validate;
 
+import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.blueprint.BlueprintLibrary;
 import dev.myriarch.fleet.blueprint.Chain;
 import dev.myriarch.fleet.blueprint.Finding;
@@ -20,6 +21,7 @@ import dev.myriarch.lib.base.Nearest;
 import dev.myriarch.platform.domain.IssueCode;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks what objects say of each other, and parameters as far as that needs no agent. */
 final class ReferenceCheck {
@@ -67,10 +69,29 @@ final class ReferenceCheck {
                                     .filter(parent -> parent.origin().equals(finding.origin()))
                                     .anyMatch(parent ->
                                             doubts.mayExist(ObjectKind.BLUEPRINT, parent.name()));
-            if (!parentMayExist) {
+            if (!parentMayExist && !followsFromUnread(finding)) {
                 issues.add(finding);
             }
         }
+    }
+
+    /** A source or destination that could not be read may be the one that creates a pipeline. */
+    private boolean followsFromUnread(Finding finding) {
+        return finding.code() == IssueCode.INVALID_REFERENCE
+                && Stream.iterate(
+                                snapshot.blueprints().all().stream()
+                                        .filter(each ->
+                                                each.origin()
+                                                        .object()
+                                                        .equals(finding.origin().object()))
+                                        .findFirst(),
+                                Optional::isPresent,
+                                each ->
+                                        each.flatMap(Blueprint::parent)
+                                                .flatMap(parent ->
+                                                        snapshot.blueprints().find(parent.name())))
+                        .flatMap(Optional::stream)
+                        .anyMatch(each -> doubts.broken().contains(each.origin().object()));
     }
 
     private void checkFleet(Fleet fleet) {

@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.expansion;
 
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
@@ -8,21 +8,24 @@ import dev.myriarch.fleet.blueprint.entry.FlowYaml;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.blueprint.entry.RecordField;
+import dev.myriarch.fleet.blueprint.entry.SourceMarkConfig;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * Writes the YAML of an entry: list elements for {@code parameters} and {@code fragments}, with
  * their dashes in the first column. Confined to one addition.
  */
-final class FragmentWriter {
+public final class FragmentWriter {
     private static final String EXTENSIONS = "service::extensions";
     private static final int COMMENT_WIDTH = 92;
 
@@ -36,6 +39,8 @@ final class FragmentWriter {
 
     /** They come last, because they place a processor behind the entry's own. */
     private final List<String> sources = new ArrayList<>();
+
+    private final Set<Expansion.PipelineList> connected = new LinkedHashSet<>();
 
     private record Part(StringBuilder exporters, StringBuilder lists) {}
 
@@ -66,8 +71,22 @@ final class FragmentWriter {
         addToList(part(when), path, id, before);
     }
 
+    /** Adds one end of a connector to the receivers or exporters of a pipeline. */
+    void connect(Condition when, String pipeline, String role, String connector) {
+        connected.add(new Expansion.PipelineList(pipeline, role));
+        addToList(
+                when,
+                "service::pipelines::%s::%s".formatted(pipeline, role),
+                connector,
+                Optional.empty());
+    }
+
+    List<Expansion.PipelineList> connected() {
+        return List.copyOf(connected);
+    }
+
     /** The first line of a list edit. */
-    static String edit(String path) {
+    public static String edit(String path) {
         return "- path: %s\n".formatted(FlowYaml.yaml(Value.of(path)));
     }
 
@@ -108,11 +127,11 @@ final class FragmentWriter {
     }
 
     /** Adds a fragment that changes the source of a step. */
-    void addSourceFragment(Condition when, String config, String lists) {
+    public void addSourceFragment(Condition when, String config, String lists) {
         String number = sources.isEmpty() ? "" : Integer.toString(sources.size() + 1);
         Part part = empty();
         part.lists().append(lists);
-        sources.add(fragment(name.text() + SourceRoute.SUFFIX + number, when, config, part));
+        sources.add(fragment(name.text() + SourceMarkConfig.SUFFIX + number, when, config, part));
     }
 
     /**

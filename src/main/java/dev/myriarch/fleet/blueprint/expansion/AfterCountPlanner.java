@@ -1,6 +1,5 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.expansion;
 
-import dev.myriarch.fleet.blueprint.Chain;
 import dev.myriarch.fleet.blueprint.entry.Condition;
 import dev.myriarch.fleet.blueprint.entry.FlowYaml;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
@@ -30,25 +29,20 @@ record AfterCountPlanner(
     /**
      * Returns what the user should check.
      *
-     * @param children the blueprints that extend this one
      * @throws MyriarchException if the destinations can't be moved safely
      */
-    List<String> connect(Set<String> pipelines, List<Chain> children) {
+    List<String> connect(Set<String> pipelines) {
         String then = ParameterValues.text(values, "then");
-        if (!then.equals("drop") && !then.equals("continue")) {
-            return List.of();
-        }
         RecordMatch match = RecordMatch.of(values);
         if (then.equals("drop") && match.takesAll()) {
             throw invalid("then=drop would drop all logs; give where, matches or minSeverity");
         }
         if (pipelines.size() > 1) {
             throw invalid(
-                    "then=%s needs one pipeline; choose it with --pipeline: %s"
+                    "then=%s needs one pipeline; choose one of %s"
                             .formatted(then, String.join(", ", pipelines)));
         }
         String pipeline = pipelines.iterator().next();
-        requireKept(pipeline, children);
         String id = name.text() + ExportNames.AFTER_COUNT;
         writer.addListFragment(
                 "after",
@@ -72,18 +66,6 @@ record AfterCountPlanner(
                                 then.equals("drop")
                                         ? "it drops the counted records"
                                         : "add the steps that sample or drop to that pipeline"));
-    }
-
-    /** Otherwise a child's agents would get a destination back that it has taken away. */
-    private static void requireKept(String pipeline, List<Chain> children) {
-        for (Chain child : children) {
-            if (BlueprintOutline.shortens(
-                    child.leaf(), List.of("service", "pipelines", pipeline, "exporters"))) {
-                throw invalid(
-                        "the blueprint %s removes exporters from %s; add the entry to the fleets' own blueprints instead"
-                                .formatted(child.leaf().name(), pipeline));
-            }
-        }
     }
 
     /** By the condition under which an agent has them. Other counters stay, and count all. */

@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.expansion;
 
 import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.blueprint.Chain;
@@ -12,9 +12,10 @@ import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.blueprint.entry.Condition;
 import dev.myriarch.fleet.blueprint.entry.SharedConfig;
-import dev.myriarch.fleet.gitops.model.BlueprintObject;
+import dev.myriarch.fleet.blueprint.entry.SourceMarkConfig;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.RetryCopy;
+import dev.myriarch.lib.template.Template;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,70 +23,43 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The pipelines and components that a blueprint has, as far as that is known without an agent. */
-final class BlueprintOutline {
+public final class BlueprintOutline {
     /** Exporters whose {@code sending_queue} can use storage. */
     private static final Set<String> QUEUED =
             Set.of("otlp", "otlp_grpc", "otlphttp", "otlp_http", "kafka");
 
     private final List<Layer> layers = new ArrayList<>();
 
-    /**
-     * @param written {@code config} with its templates as text
-     */
     private record Layer(
-            Condition when,
-            MapNode config,
-            Value written,
-            List<ListEdit> lists,
-            List<String> remove) {}
+            Condition when, MapNode config, List<ListEdit> lists, List<String> remove) {}
+
+    public BlueprintOutline(Chain chain) {
+        this(chain.layers());
+    }
 
     /**
-     * @param objects finds a blueprint's object, which has the text of its conditions
+     * @param blueprints from root to leaf
      */
-    BlueprintOutline(Chain chain, Function<String, BlueprintObject> objects) {
-        for (Blueprint blueprint : chain.layers()) {
-            Value spec = objects.apply(blueprint.name()).meta().content().at("spec");
-            List<Value> written = spec.at("fragments").elementsOrEmpty();
+    BlueprintOutline(List<Blueprint> blueprints) {
+        for (Blueprint blueprint : blueprints) {
             layers.add(
-                    new Layer(
-                            Condition.ALWAYS,
-                            blueprint.config(),
-                            spec.at("config"),
-                            blueprint.lists(),
-                            List.of()));
-            for (int index = 0; index < blueprint.fragments().size(); index++) {
-                Fragment fragment = blueprint.fragments().get(index);
-                Condition when =
-                        written.get(index).at("when") instanceof Value.Text(String text)
-                                ? Condition.of(text)
-                                : Condition.ALWAYS;
-                layers.add(
-                        new Layer(
-                                when,
-                                fragment.config(),
-                                written.get(index).at("config"),
-                                fragment.lists(),
-                                fragment.remove()));
+                    new Layer(Condition.ALWAYS, blueprint.config(), blueprint.lists(), List.of()));
+            for (Fragment fragment : blueprint.fragments()) {
+                Condition when = Condition.of(fragment.when().map(Template::source).orElse(""));
+                layers.add(new Layer(when, fragment.config(), fragment.lists(), fragment.remove()));
             }
             MapNode nothing = ConfigNode.emptyMap(blueprint.origin());
-            layers.add(
-                    new Layer(
-                            Condition.ALWAYS,
-                            nothing,
-                            Value.ofNull(),
-                            List.of(),
-                            blueprint.remove()));
+            layers.add(new Layer(Condition.ALWAYS, nothing, List.of(), blueprint.remove()));
         }
     }
 
     /** The keys of the map at {@code path}, each with the condition under which it exists. */
-    Map<String, Condition> keys(String... path) {
+    public Map<String, Condition> keys(String... path) {
         String prefix = String.join("::", path) + "::";
         Map<String, Condition> keys = new LinkedHashMap<>();
         for (Layer layer : layers) {
@@ -109,7 +83,7 @@ final class BlueprintOutline {
      * Without the pipeline of {@link RetryCopy}, which an imported blueprint can have. A
      * destination in it would get the lines twice, and once without any mask.
      */
-    Map<String, Condition> pipelines() {
+    public Map<String, Condition> pipelines() {
         Map<String, Condition> pipelines = keys("service", "pipelines");
         if (possibleMembers(RetryCopy.PIPELINE, "exporters").equals(List.of(RetryCopy.EXPORTER))) {
             pipelines.remove(RetryCopy.PIPELINE);
@@ -118,13 +92,14 @@ final class BlueprintOutline {
     }
 
     /** The condition under which a layer writes a matching value at {@code path}. */
-    Condition writes(Predicate<Value> matches, String... path) {
+    public Condition writes(Predicate<Value> matches, String... path) {
         Condition result = Condition.NEVER;
         for (Layer layer : layers) {
-            Value value = layer.written();
-            for (String key : path) {
-                value = value.at(key);
-            }
+            Value value =
+                    layer.config()
+                            .find(List.of(path))
+                            .map(ConfigNode::written)
+                            .orElse(Value.ofNull());
             if (!value.equals(Value.ofNull()) && matches.test(value)) {
                 result = result.or(layer.when());
             }
@@ -132,21 +107,21 @@ final class BlueprintOutline {
         return result;
     }
 
-    boolean canStoreQueue(String exporter) {
+    public boolean canStoreQueue(String exporter) {
         return QUEUED.contains(type(exporter));
     }
 
-    Condition storesQueue(String exporter) {
+    public Condition storesQueue(String exporter) {
         return writes(_ -> true, "exporters", exporter, "sending_queue", "storage");
     }
 
     /** The batch processor of a pipeline, if it has the same one for every agent. */
-    Optional<String> batchProcessor(String pipeline) {
+    public Optional<String> batchProcessor(String pipeline) {
         return certainProcessor(pipeline, id -> type(id).equals("batch"));
     }
 
     /** Whether a pipeline gives its data the host's name on every agent. */
-    boolean setsHostName(String pipeline) {
+    public boolean setsHostName(String pipeline) {
         Predicate<String> isDetector =
                 id ->
                         ComponentAliases.presentName(ComponentKind.PROCESSOR, type(id))
@@ -158,7 +133,7 @@ final class BlueprintOutline {
     /**
      * The receivers, processors or exporters that a pipeline has on at least one agent, in order.
      */
-    List<String> possibleMembers(String pipeline, String role) {
+    public List<String> possibleMembers(String pipeline, String role) {
         List<String> path = List.of("service", "pipelines", pipeline, role);
         List<String> members = new ArrayList<>();
         possibleLists(path).forEach(members::addAll);
@@ -184,15 +159,15 @@ final class BlueprintOutline {
     }
 
     /**
-     * The receivers of a pipeline, each with its condition, as without the {@link SourceRoute}s.
+     * The receivers of a pipeline, each with its condition, as if no pasted step marked its source.
      * Those that a template adds or may remove are left out.
      */
-    Map<String, Condition> receivers(String pipeline) {
+    public Map<String, Condition> receivers(String pipeline) {
         return members(pipeline, "receivers");
     }
 
     /** The same for any list of a pipeline. */
-    Map<String, Condition> members(String pipeline, String role) {
+    public Map<String, Condition> members(String pipeline, String role) {
         List<String> path = List.of("service", "pipelines", pipeline, role);
         Map<String, Condition> members = new LinkedHashMap<>();
         for (Layer layer : layers) {
@@ -226,7 +201,7 @@ final class BlueprintOutline {
     }
 
     /** Whether a blueprint restates a pipeline of its parents, or takes a receiver out of it. */
-    static boolean detaches(Blueprint blueprint, String pipeline, String receiver) {
+    public static boolean detaches(Blueprint blueprint, String pipeline, String receiver) {
         List<String> path = List.of("service", "pipelines", pipeline, "receivers");
         return replaces(blueprint, path)
                 || replaces(blueprint, List.of("service", "pipelines", pipeline, "processors"))
@@ -241,7 +216,7 @@ final class BlueprintOutline {
     }
 
     /** Whether a blueprint takes anything out of a list of its parents. */
-    static boolean shortens(Blueprint blueprint, List<String> path) {
+    public static boolean shortens(Blueprint blueprint, List<String> path) {
         return Stream.concat(
                         blueprint.lists().stream(),
                         blueprint.fragments().stream().flatMap(each -> each.lists().stream()))
@@ -251,7 +226,7 @@ final class BlueprintOutline {
     /**
      * Whether a blueprint can leave a defined processor out of a pipeline, for some or all agents.
      */
-    static boolean mayOmit(Blueprint blueprint, List<String> path, String id) {
+    public static boolean mayOmit(Blueprint blueprint, List<String> path, String id) {
         Predicate<ListEdit> removes = edit -> edit.path().equals(path) && mayRemove(edit, id);
         Predicate<ListEdit> adds =
                 edit ->
@@ -280,7 +255,7 @@ final class BlueprintOutline {
     private static boolean marksSource(ListEdit edit) {
         return edit.add().stream()
                 .flatMap(node -> literals(node).stream())
-                .anyMatch(id -> id.endsWith(SourceRoute.SUFFIX));
+                .anyMatch(id -> id.endsWith(SourceMarkConfig.SUFFIX));
     }
 
     private static boolean mayRemove(ListEdit edit, String id) {
@@ -303,7 +278,7 @@ final class BlueprintOutline {
     }
 
     /** The pipelines of the same signal that get a pipeline's data through connectors. */
-    List<String> downstream(String pipeline) {
+    public List<String> downstream(String pipeline) {
         List<String> reached = new ArrayList<>(List.of(pipeline));
         for (int index = 0; index < reached.size(); index++) {
             List<String> connectors =
@@ -322,12 +297,12 @@ final class BlueprintOutline {
     }
 
     /** Whether all data of a pipeline continues in other pipelines. */
-    boolean exportsOnlyToConnectors(String pipeline) {
+    public boolean exportsOnlyToConnectors(String pipeline) {
         return exportsOnlyTo(pipeline, keys("connectors")::containsKey);
     }
 
     /** Whether all data of a pipeline continues unchanged in other pipelines. */
-    boolean onlyForwards(String pipeline) {
+    public boolean onlyForwards(String pipeline) {
         Predicate<String> isForward = id -> type(id).equals("forward");
         return exportsOnlyTo(pipeline, isForward)
                 && possibleMembers(pipeline, "exporters").stream().allMatch(isForward);
@@ -339,7 +314,7 @@ final class BlueprintOutline {
     }
 
     /** Whether a blueprint discards, on some agents, what its parents put at {@code path}. */
-    static boolean replaces(Blueprint blueprint, List<String> path) {
+    public static boolean replaces(Blueprint blueprint, List<String> path) {
         String joined = String.join("::", path) + "::";
         List<Fragment> fragments = blueprint.fragments();
         return Stream.concat(
@@ -353,7 +328,7 @@ final class BlueprintOutline {
     }
 
     /** The part of a component or pipeline ID before the slash. */
-    static String type(String id) {
+    public static String type(String id) {
         return id.split("/", 2)[0];
     }
 

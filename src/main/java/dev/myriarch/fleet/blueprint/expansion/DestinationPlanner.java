@@ -1,7 +1,6 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.expansion;
 
 import dev.myriarch.fleet.blueprint.entry.Condition;
-import dev.myriarch.fleet.blueprint.entry.CountTemplate;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.blueprint.entry.RecordMatch;
 import dev.myriarch.fleet.blueprint.entry.SharedConfig;
@@ -16,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
 
 /**
  * Connects a destination to the end of pipelines, so that it gets only what their processors have
@@ -32,28 +30,18 @@ final class DestinationPlanner {
             """
                     .formatted(ExportNames.COPY_GUARD);
 
-    private final AdditionRequest request;
+    private final EntryInstance instance;
     private final Map<String, Value> values;
     private final BlueprintOutline outline;
     private final FragmentWriter writer;
-    private final BinaryOperator<String> replacedIn;
     private final RecordMatch match;
     private final List<String> notes = new ArrayList<>();
 
-    /**
-     * @param replacedIn names the child blueprints that replace a list, by pipeline and role
-     */
-    DestinationPlanner(
-            AdditionRequest request,
-            Map<String, Value> values,
-            BlueprintOutline outline,
-            FragmentWriter writer,
-            BinaryOperator<String> replacedIn) {
-        this.request = request;
-        this.values = Map.copyOf(values);
+    DestinationPlanner(EntryInstance instance, BlueprintOutline outline, FragmentWriter writer) {
+        this.instance = instance;
+        this.values = instance.values();
         this.outline = outline;
         this.writer = writer;
-        this.replacedIn = replacedIn;
         this.match = RecordMatch.of(values);
     }
 
@@ -65,7 +53,7 @@ final class DestinationPlanner {
      * @throws MyriarchException if the destination can't be connected safely
      */
     List<String> connect(Value config, String metricProcessors, Map<String, Condition> pipelines) {
-        String section = counts() ? "connectors" : "exporters";
+        String section = instance.counts() ? "connectors" : "exporters";
         String end = config.at(section).entriesOrEmpty().keySet().iterator().next();
         boolean isPlain =
                 config.at("processors").entriesOrEmpty().isEmpty()
@@ -76,12 +64,12 @@ final class DestinationPlanner {
             checkPosition(pipeline, isPlain);
             noteLaterDrops(pipeline);
             String signal = BlueprintOutline.type(pipeline);
-            if (!needsConnector(pipeline, isPlain, metricProcessors)) {
+            if (isPlain && (metricProcessors.isEmpty() || !signal.equals("metrics"))) {
                 join(when, pipeline, "exporters", end);
                 return;
             }
             signals.merge(signal, when, Condition::or);
-            join(when, pipeline, "exporters", "forward/" + idName(signal));
+            writer.connect(when, pipeline, "exporters", "forward/" + idName(signal));
             if (signal.equals("logs")) {
                 join(when, pipeline, "exporters", ExportNames.COPY_GUARD);
             }
@@ -96,7 +84,7 @@ final class DestinationPlanner {
                                 signal.equals("metrics") ? metricProcessors : "",
                                 end),
                         List.of()));
-        if (counts()) {
+        if (instance.counts()) {
             deliverCounts(signals.getOrDefault("logs", Condition.NEVER));
         } else {
             noteFullQueue(List.copyOf(pipelines.keySet()));
@@ -109,10 +97,6 @@ final class DestinationPlanner {
             notes.add("each span is matched alone, so this destination can get incomplete traces");
         }
         return notes;
-    }
-
-    private boolean counts() {
-        return request.entry().name().equals(CountTemplate.ENTRY);
     }
 
     private boolean dropsWhenFull() {
@@ -132,55 +116,22 @@ final class DestinationPlanner {
             return;
         }
         String problem =
-                "the data of %s has not passed the processors of %s, so a mask there does not apply to this destination; to avoid this, use --pipeline %s"
-                        .formatted(pipeline, String.join(", ", later), later.getLast());
+                "the data of %s has not passed the processors of %s, so a mask there does not apply to this destination; to avoid this, "
+                        .formatted(pipeline, String.join(", ", later));
         if (!isPlain) {
-            throw invalid(problem);
+            throw invalid(problem + "choose the pipeline " + later.getLast());
         }
-        notes.add(problem);
+        notes.add(problem + "use --pipeline " + later.getLast());
     }
 
     private void noteLaterDrops(String pipeline) {
         outline.downstream(pipeline).reversed().stream()
-                .filter(id -> id.endsWith(ExportNames.AFTER_COUNT) && !counts())
+                .filter(id -> id.endsWith(ExportNames.AFTER_COUNT) && !instance.counts())
                 .findFirst()
                 .ifPresent(id ->
                         notes.add(
                                 "this destination also gets the records that %s drops after a count; to avoid this, use --pipeline %1$s"
                                         .formatted(id)));
-    }
-
-    /**
-     * Whether the destination gets its own pipeline behind a connector. That is impossible if a
-     * child blueprint replaces the exporters: a collector rejects a connector with only one end.
-     */
-    private boolean needsConnector(String pipeline, boolean isPlain, String metricProcessors) {
-        if (!isPlain) {
-            requireInherited(pipeline, "exporters");
-            return true;
-        }
-        if (metricProcessors.isEmpty() || !BlueprintOutline.type(pipeline).equals("metrics")) {
-            return false;
-        }
-        String children = replacedIn.apply(pipeline, "exporters");
-        if (!children.isEmpty()) {
-            notes.add(
-                    "the backend can merge or reject series, because %s is left out: the exporters of %s are replaced in %s; add the entry to the fleets' own blueprints instead"
-                            .formatted(
-                                    String.join(", ", processorIds(metricProcessors)),
-                                    pipeline,
-                                    children));
-        }
-        return children.isEmpty();
-    }
-
-    private void requireInherited(String pipeline, String role) {
-        String children = replacedIn.apply(pipeline, role);
-        if (!children.isEmpty()) {
-            throw invalid(
-                    "the %s of %s are replaced in %s; add the entry to the fleets' own blueprints instead"
-                            .formatted(role, pipeline, children));
-        }
     }
 
     private String ownPipeline(String signal, Value config, String entryProcessors, String end) {
@@ -222,7 +173,7 @@ final class DestinationPlanner {
                         .formatted(
                                 "forward/" + id,
                                 signal,
-                                request.name().text() + ExportNames.SUFFIX,
+                                instance.name().text() + ExportNames.SUFFIX,
                                 String.join(", ", ids),
                                 end);
     }
@@ -250,8 +201,7 @@ final class DestinationPlanner {
                     "the value of into must name the pipeline for the metric: "
                             + String.join(", ", possible));
         }
-        requireInherited(into, "receivers");
-        join(Condition.ALWAYS, into, "receivers", "forward/" + idName("metrics"));
+        writer.connect(Condition.ALWAYS, into, "receivers", "forward/" + idName("metrics"));
         notes.add(
                 "the exporters of %s get the new metric, so a pipeline test that counts their records can fail; run \"myrctl test\""
                         .formatted(into));
@@ -280,7 +230,7 @@ final class DestinationPlanner {
      * Names a signal's connector. For metrics the name omits the signal, as in earlier releases.
      */
     private String idName(String signal) {
-        return request.name().text()
+        return instance.name().text()
                 + (signal.equals("metrics") ? "" : "." + signal)
                 + ExportNames.SUFFIX;
     }

@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.expansion;
 
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
@@ -7,6 +7,7 @@ import dev.myriarch.fleet.blueprint.entry.Condition;
 import dev.myriarch.fleet.blueprint.entry.MaskTemplate;
 import dev.myriarch.fleet.blueprint.entry.RecordMatch;
 import dev.myriarch.fleet.blueprint.entry.SharedConfig;
+import dev.myriarch.fleet.blueprint.entry.SourceMarkConfig;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
@@ -17,19 +18,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Decides which pipelines of a blueprint an entry joins. */
-final class PipelineChoice {
+public final class PipelineChoice {
     private PipelineChoice() {}
 
     /**
      * A source joins one pipeline, because two would export its data twice. Other entries join all
      * pipelines of their signals, except those whose data would meet the entry again.
-     *
-     * @param values those of all parameters
      */
-    static Map<String, Condition> of(
-            AdditionRequest request, Map<String, Value> values, BlueprintOutline outline) {
-        CatalogueEntry entry = request.entry();
-        List<String> chosen = request.pipelines();
+    public static Map<String, Condition> of(EntryInstance instance, BlueprintOutline outline) {
+        CatalogueEntry entry = instance.entry();
+        Map<String, Value> values = instance.values();
+        List<String> chosen = instance.pipelines();
         List<String> signals = MaskTemplate.signals(entry, values);
         Map<String, Condition> pipelines = outline.pipelines();
         pipelines.keySet().removeIf(id -> !signals.contains(BlueprintOutline.type(id)));
@@ -83,8 +82,8 @@ final class PipelineChoice {
     }
 
     /** Whether the pipeline belongs to one source or destination, so that nothing may join it. */
-    static boolean isGenerated(String pipeline) {
-        return Stream.of(SharedConfig.HOST_SUFFIX, SourceRoute.SUFFIX, ExportNames.SUFFIX)
+    public static boolean isGenerated(String pipeline) {
+        return Stream.of(SharedConfig.HOST_SUFFIX, SourceMarkConfig.SUFFIX, ExportNames.SUFFIX)
                 .anyMatch(pipeline::endsWith);
     }
 
