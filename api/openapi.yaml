@@ -8759,6 +8759,7 @@ components:
           enum:
             [pending, running, waiting_approval, paused, completed, failed, aborted, rolling_back,
              rolled_back, superseded]
+        allowUnmasked: {type: boolean, description: "For resume: also accepts the findings about lost or altered masking"}
     RolloutApproval:
       type: object
       required: [wave]

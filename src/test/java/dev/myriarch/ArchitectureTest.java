@@ -373,7 +373,7 @@ class ArchitectureTest {
     /** Cores, with all of their parts but the adapters. */
     private static boolean isCore(String name) {
         return name.matches(
-                        "(domain|template|redaction|agent|blueprint|gitops|assignment|audit|rollout"
+                        "(domain|template|redaction|agent|blueprint|gitops|masking|assignment|audit|rollout"
                                 + "|promotion|history|recovery|catalogue|version|dataflow"
                                 + "|opamp\\.decision|updater\\.agent)(\\..*)?")
                 && !name.matches(".*\\.(api|pg|io|git|otlp)");

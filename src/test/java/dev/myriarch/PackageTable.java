@@ -173,7 +173,12 @@ final class PackageTable {
                         "yaml: shows the spec of a blueprint",
                         "redaction: no secrets in defaults of parameters"),
                 core(
+                        "masking",
+                        "blueprint.collector, blueprint.render: recognizes masking processors and steps",
+                        "dataflow: a change names a processor and a signal"),
+                core(
                         "assignment",
+                        "masking, dataflow: a move that loses masking waits for a rollout",
                         "agent.drift: another spelling of a reverted value is no fix",
                         "gitops.model, gitops.parse, gitops.sync: fleets and inventory of the active snapshot",
                         "blueprint, blueprint.collector, blueprint.render: renders the configuration",
@@ -252,6 +257,7 @@ final class PackageTable {
                 core(
                         "rollout",
                         "diff: what a step changes",
+                        "masking: a rollout that loses masking pauses",
                         "hostpackage: the targets of host rollouts",
                         "agent: what agents report moves a rollout",
                         "assignment: the revision that a fleet follows, and what a rollout shows about it",
@@ -288,6 +294,7 @@ final class PackageTable {
                 api(
                         "rollout.api",
                         "rollout",
+                        "masking: what a change does to masking",
                         "diff: what a rollout changes",
                         "evidence: signs what a rollout did",
                         "assignment: the failures of a fleet",
@@ -307,7 +314,7 @@ final class PackageTable {
                         "gitops.model, gitops.sync: the upstream fleets, and the commits that wait",
                         "gitops.parse, gitops.validate: the files of a hotfix are validated as those of a commit",
                         "rollout, rollout.decision: the rollouts and hosts of an upstream fleet",
-                        "rollout.graph: whether a commit edits a receiver or masking",
+                        "masking, rollout.graph: whether a commit edits a receiver or masking",
                         "rollout.analysis, rollout.analysis.source, rollout.check, rollout.controller: the analysis continues during a soak"),
                 adapter(
                         "promotion.pg",
@@ -329,7 +336,7 @@ final class PackageTable {
                         "hostpackage: the versions of supervisors and updaters",
                         "promotion: the revisions that wait for an upstream fleet",
                         "rollout.check, rollout.expectation, rollout.marks: the finding of a failure",
-                        "rollout.graph: the masking that a pinned or rolled-back fleet lacks",
+                        "masking: the masking that a pinned or rolled-back fleet lacks",
                         "rollout, rollout.controller, rollout.decision, rollout.engine, rollout.plan, rollout.policy: how far a revision has come, and what it waits for"),
                 core(
                         "history.advice",
@@ -349,7 +356,7 @@ final class PackageTable {
                         "gitops.model: the fleets of the active revision",
                         "promotion: finds a commit that waits",
                         "rollout, rollout.api: shows the rollouts of an entry",
-                        "rollout.graph: the masking that a fleet lacks"),
+                        "masking: the masking that a fleet lacks"),
                 core(
                         "recovery",
                         "agent: the agents that are reverted, restarted or promoted",
@@ -358,7 +365,7 @@ final class PackageTable {
                         "blueprint, blueprint.render: quotes input, and the result of rendering",
                         "gitops.model, gitops.parse: fleets, commits and the files of a hotfix",
                         "promotion: what waits",
-                        "rollout.graph, dataflow: the masking that an action loses",
+                        "masking, dataflow: the masking that an action loses",
                         "gitops.sync, history: the commits that a fleet loses and gains, and the names of revisions",
                         "rollout.check, rollout.decision, rollout.engine, rollout.marks: what a rollback takes back, and what an operator accepts",
                         "rollout, rollout.controller, rollout.policy: reverts and restarts are rollouts"),
@@ -460,7 +467,7 @@ final class PackageTable {
                         "agent: the agents that a revision meets",
                         "blueprint.collector: what configurations need on their hosts, and what their restarts cost",
                         "yaml: parses them for that",
-                        "rollout.graph, dataflow: compares their pipelines",
+                        "masking, rollout.graph, dataflow: compares their pipelines",
                         "assignment: gives them the configurations of the revision",
                         "gitops.model, gitops.sync: the revision",
                         "gitops.validate, blueprint.render: renders it for the builds that fleets select",
@@ -660,7 +667,7 @@ final class PackageTable {
                                 "rollout: judges its answers as the server does",
                                 "rollout.io: asks it",
                                 "rollout.backlog: which exporters have one destination",
-                                "dataflow, rollout.expectation, rollout.graph: derives declarations and compares masking as the server does")
+                                "dataflow, masking, rollout.expectation, rollout.graph: derives declarations and compares masking as the server does")
                         .with("picocli"),
                 rule("proto").with("com.google.protobuf"),
                 rule("updater.disk", "base: digests"),

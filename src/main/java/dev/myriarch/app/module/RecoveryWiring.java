@@ -97,11 +97,7 @@ final class RecoveryWiring {
         RenderedConfigs rendered = core.stores().repository().rendered();
         var planner =
                 new ActionPlanner(
-                        context,
-                        commits.history(),
-                        HistoryWiring.labels(core),
-                        rendered,
-                        readOnly::isOn);
+                        context, commits.history(), HistoryWiring.labels(core), readOnly::isOn);
         this.repairs = new RepairedUndos(new PinPlanner(planner));
         this.reconciler =
                 new RevisionReconciler(

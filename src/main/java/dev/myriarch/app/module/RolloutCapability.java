@@ -60,6 +60,7 @@ import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.JoinedAgents;
 import dev.myriarch.fleet.assignment.KnownRejections;
+import dev.myriarch.fleet.assignment.MaskingComparer;
 import dev.myriarch.fleet.assignment.MovedAgents;
 import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.fleet.assignment.StoppedChanges;
@@ -235,6 +236,7 @@ public final class RolloutCapability implements Capability {
                                 new StoppedChanges(
                                         core.stores().inventory().agents(),
                                         core.repository().revisions()),
+                                new MaskingComparer(core.stores().repository().rendered()),
                                 new MovedAgents(
                                         core.stores().inventory().agents(),
                                         core.repository().revisions(),

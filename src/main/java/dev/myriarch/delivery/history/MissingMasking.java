@@ -1,14 +1,14 @@
 package dev.myriarch.delivery.history;
 
 import dev.myriarch.delivery.history.HistoryReason.Code;
-import dev.myriarch.delivery.rollout.graph.MaskingChange;
-import dev.myriarch.delivery.rollout.graph.MaskingDiff;
-import dev.myriarch.delivery.rollout.graph.Topology;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.fleet.masking.MaskingChange;
+import dev.myriarch.fleet.masking.MaskingDiff;
+import dev.myriarch.fleet.masking.OutlineReader;
 import dev.myriarch.lib.base.BoundedCache;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.LinkedHashMap;
@@ -34,6 +34,7 @@ public final class MissingMasking {
 
     private final FleetRenderer renderer;
     private final RenderedConfigs configs;
+    private final OutlineReader reader = new OutlineReader();
     private final BoundedCache<Key, MaskingDiff> cache = BoundedCache.clearedWhenFull(MAX_CACHED);
 
     private record Key(String revision, String fleet, ConfigHash offered) {}
@@ -99,8 +100,9 @@ public final class MissingMasking {
             return MaskingDiff.NONE;
         }
         return configs.find(offered)
-                .map(text -> Topology.of(text).withMasks(configs.masks(offered)))
-                .map(running -> MaskingDiff.of(Topology.of(wanted), running))
+                .map(text ->
+                        MaskingDiff.of(
+                                reader.read(wanted), reader.read(text, configs.masks(offered))))
                 .orElse(MaskingDiff.NONE);
     }
 }

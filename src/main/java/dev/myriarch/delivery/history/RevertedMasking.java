@@ -1,12 +1,12 @@
 package dev.myriarch.delivery.history;
 
-import dev.myriarch.delivery.rollout.graph.MaskingDiff;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.GitRevert;
+import dev.myriarch.fleet.masking.MaskingDiff;
 import dev.myriarch.lib.base.BoundedCache;
 import java.util.List;
 import java.util.Optional;
@@ -57,10 +57,6 @@ public final class RevertedMasking {
         }
         String key = before.hash().hex() + " " + after.hash().hex();
         return isUnchanged.computeIfAbsent(
-                key,
-                _ -> {
-                    MaskingDiff diff = MaskingDiff.of(before, after);
-                    return diff.isComplete() && !diff.gainsOrAlters();
-                });
+                key, _ -> !MaskingDiff.of(before, after).gainsOrAlters());
     }
 }

@@ -17,6 +17,8 @@ import dev.myriarch.fleet.blueprint.collector.HostReferences;
 import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.FleetLosses;
+import dev.myriarch.fleet.masking.MaskingOutline;
+import dev.myriarch.fleet.masking.OutlineReader;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.ArrayList;
@@ -46,6 +48,8 @@ final class DryRunResults implements AssignmentDryRun.Listener {
     private final Map<LossKey, LossCount> losses = new LinkedHashMap<>();
     private final Map<ConfigHash, byte[]> texts = new HashMap<>();
     private final Map<ConfigHash, ConfigSteps> steps = new HashMap<>();
+    private final OutlineReader reader = new OutlineReader();
+    private final Map<ConfigHash, MaskingOutline> outlines = new HashMap<>();
     private final Map<String, Set<String>> references = new HashMap<>();
     private final Map<Set<String>, Set<String>> distinctReferences = new HashMap<>();
     private final FleetLosses.Counter moves;
@@ -214,7 +218,7 @@ final class DryRunResults implements AssignmentDryRun.Listener {
     }
 
     PipelineChanges pipelineChanges(List<RolloutStore.RefChange> changes, RenderedConfigs stored) {
-        return PipelineChanges.of(changes, new PlannedConfigs(texts, steps, stored));
+        return PipelineChanges.of(changes, new PlannedConfigs(texts, steps, stored), outlines);
     }
 
     RestartCosts restartCosts(
@@ -251,6 +255,8 @@ final class DryRunResults implements AssignmentDryRun.Listener {
         if (bytes + text.length <= MAX_BYTES && texts.putIfAbsent(hash, text) == null) {
             bytes += text.length;
             steps.put(hash, rendering.steps());
+        } else if (!texts.containsKey(hash)) {
+            outlines.computeIfAbsent(hash, _ -> reader.read(text, rendering.steps().masks()));
         }
     }
 

@@ -2,7 +2,6 @@ package dev.myriarch.delivery.preview;
 
 import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.blueprint.render.ConfigSteps;
-import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.Map;
 import java.util.Optional;
@@ -14,13 +13,6 @@ public record PlannedConfigs(
     @Override
     public Optional<byte[]> find(ConfigHash hash) {
         return Optional.ofNullable(texts.get(hash)).or(() -> stored.find(hash));
-    }
-
-    @Override
-    public MaskSteps masks(ConfigHash hash) {
-        return Optional.ofNullable(steps.get(hash))
-                .map(ConfigSteps::masks)
-                .orElseGet(() -> stored.masks(hash));
     }
 
     @Override

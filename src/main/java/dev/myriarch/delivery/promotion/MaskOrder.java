@@ -1,9 +1,9 @@
 package dev.myriarch.delivery.promotion;
 
-import dev.myriarch.delivery.rollout.graph.MaskingDiff;
 import dev.myriarch.delivery.rollout.graph.Topology;
 import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.fleet.assignment.FleetComparison.RenderedChange;
+import dev.myriarch.fleet.masking.MaskingDiff;
 import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,7 +46,8 @@ public final class MaskOrder {
                 masks =
                         masks
                                 || (editsProcessing(before, after)
-                                        && MaskingDiff.of(before, after).gainsOrAlters());
+                                        && MaskingDiff.of(before.masking(), after.masking())
+                                                .gainsOrAlters());
             }
             return new Facts(editsReceiver, masks ? Optional.of(-1L) : Optional.empty());
         }

@@ -3,18 +3,21 @@ package dev.myriarch.delivery.recovery;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.assignment.MaskingComparer;
 import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.blueprint.render.ConfigSteps;
-import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.fleet.masking.MaskingDiff;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -32,6 +35,7 @@ import java.util.function.Predicate;
  * @param error the first of those errors; empty for none
  * @param changes the most common first
  * @param configs the new configurations of {@code changes}
+ * @param masking of all compared agents, also those that {@code changes} omits
  */
 public record FleetDiff(
         int agents,
@@ -43,9 +47,10 @@ public record FleetDiff(
         int errors,
         String error,
         List<RolloutStore.RefChange> changes,
-        Map<ConfigHash, Config> configs) {
+        Map<ConfigHash, Config> configs,
+        MaskingDiff masking) {
     public static final FleetDiff NONE =
-            new FleetDiff(0, true, 0, 0, 0, false, 0, "", List.of(), Map.of());
+            new FleetDiff(0, true, 0, 0, 0, false, 0, "", List.of(), Map.of(), MaskingDiff.NONE);
 
     /** Where each host has its own configuration, the first ones stand for the others. */
     public static final int MAX_GROUPS = 200;
@@ -59,7 +64,9 @@ public record FleetDiff(
             Iterator<Agent> members,
             Predicate<Agent> isLeftOut,
             Function<Agent, RenderResult> render,
+            MaskingComparer comparer,
             BooleanSupplier isOver) {
+        Set<MaskingDiff> masking = new HashSet<>();
         Map<RolloutTarget.Refs, RolloutStore.RefChange> groups = new LinkedHashMap<>();
         Map<ConfigHash, Config> configs = new HashMap<>();
         int agents = 0;
@@ -92,6 +99,9 @@ public record FleetDiff(
                     changed += isKept || isNew ? 1 : 0;
                     if (isNew) {
                         group(agent, rendered, groups, configs);
+                        agent.assignment()
+                                .desired()
+                                .ifPresent(had -> masking.add(comparer.between(had, rendered)));
                     }
                 }
             }
@@ -110,7 +120,8 @@ public record FleetDiff(
                 errors,
                 error,
                 changes,
-                configs);
+                configs,
+                MaskingDiff.merged(masking));
     }
 
     /** The configurations of {@link #changes}, which may not be stored yet. */
@@ -119,13 +130,6 @@ public record FleetDiff(
             @Override
             public Optional<byte[]> find(ConfigHash hash) {
                 return own(hash).map(Config::body).or(() -> stored.find(hash));
-            }
-
-            @Override
-            public MaskSteps masks(ConfigHash hash) {
-                return own(hash)
-                        .map(each -> each.steps().masks())
-                        .orElseGet(() -> stored.masks(hash));
             }
 
             @Override

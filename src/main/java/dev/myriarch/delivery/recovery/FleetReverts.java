@@ -86,6 +86,7 @@ public final class FleetReverts {
                                             context.renderer().members(name).iterator(),
                                             isHeld,
                                             agent -> context.renderer().render(each, agent),
+                                            context.requested().masking(),
                                             isOver);
                                 })
                         .orElse(FleetDiff.NONE);

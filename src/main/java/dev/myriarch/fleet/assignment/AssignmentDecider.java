@@ -60,12 +60,14 @@ public final class AssignmentDecider {
      * @param components what the agent's collector contains, when it is known
      * @param versions the target version of a fleet, which Git alone does not know
      * @param history asked about pins, and about an agent that enters a fleet
+     * @param masking asked about an agent that enters a fleet with another configuration
      */
     public static Decision decide(
             Agent agent,
             Optional<ComponentSet> components,
             Function<Fleet, Optional<SemanticVersion>> versions,
-            AssignmentHistory history) {
+            AssignmentHistory history,
+            MaskingComparer masking) {
         Snapshot snapshot = history.evaluated();
         AgentFacts facts = AgentFacts.of(snapshot, agent);
         Map<String, String> labels = snapshot.secrets().redactStoredLabels(facts.labels());
@@ -85,7 +87,8 @@ public final class AssignmentDecider {
                                 new Membership(
                                         snapshot, fleet, agent, labels, versions.apply(fleet)),
                                 facts.context(components),
-                                new JoiningAgent(fleet, agent, components, history));
+                                new JoiningAgent(fleet, agent, components, history),
+                                masking);
             }
         };
     }
@@ -152,7 +155,10 @@ public final class AssignmentDecider {
 
     /** A pinned fleet never falls back to the evaluated revision, which has the reverted change. */
     private static Decision member(
-            Membership member, RenderRequest.AgentContext context, JoiningAgent joining) {
+            Membership member,
+            RenderRequest.AgentContext context,
+            JoiningAgent joining,
+            MaskingComparer masking) {
         Optional<String> pinned =
                 joining.history()
                         .pin(member.fleet().name())
@@ -186,7 +192,8 @@ public final class AssignmentDecider {
                             source,
                             RenderedConfig.of(
                                     rendered, source.fleet(), source.revision().revision()),
-                            joining);
+                            joining,
+                            masking);
         };
     }
 
@@ -222,13 +229,17 @@ public final class AssignmentDecider {
      * configuration belongs to another fleet, even if errors came in between.
      */
     private static Decision assigned(
-            Membership member, FleetSource source, RenderedConfig rendered, JoiningAgent joining) {
+            Membership member,
+            FleetSource source,
+            RenderedConfig rendered,
+            JoiningAgent joining,
+            MaskingComparer masking) {
         Optional<String> fleet = Optional.of(member.fleet().name());
         Optional<ConfigHash> assigned = Optional.of(rendered.hash());
         JoiningAgent.Offer offer =
                 member.agent().assignment().desiredFleet().equals(fleet)
                         ? joining.correction(source, rendered.hash())
-                        : joining.offer(rendered.hash());
+                        : joining.offer(rendered, masking);
         return new Decision(
                 Result.ASSIGNED,
                 offer.hash().isEmpty()

@@ -30,6 +30,7 @@ public final class AssignmentDryRun {
     private final FleetRenderer renderer;
     private final StoppedChanges stopped;
     private final MovedAgents moved;
+    private final MaskingComparer masking;
     private final Function<Fleet, Optional<SemanticVersion>> versions;
     private final BiPredicate<Pin, Snapshot> isRepaired;
     private final Function<Snapshot, List<Pin>> endedPins;
@@ -59,6 +60,7 @@ public final class AssignmentDryRun {
         this.renderer = new FleetRenderer(agents, revisions);
         this.stopped = new StoppedChanges(agents, revisions);
         this.moved = new MovedAgents(agents, revisions, configs);
+        this.masking = new MaskingComparer(configs);
         this.versions = versions;
         this.isRepaired = isRepaired;
         this.endedPins = endedPins;
@@ -173,7 +175,9 @@ public final class AssignmentDryRun {
         staying.forEach((fleet, pin) -> isHeld.put(fleet, moved.heldAfter(history, pin)));
         Map<String, Set<AgentId>> waiting = new TreeMap<>();
         agents.each(agent -> {
-            var decision = AssignmentDecider.decide(agent, components.of(agent), versions, history);
+            var decision =
+                    AssignmentDecider.decide(
+                            agent, components.of(agent), versions, history, masking);
             listener.onDecision(agent, decision);
             AssignmentChange change = decision.change();
             change.fleet()

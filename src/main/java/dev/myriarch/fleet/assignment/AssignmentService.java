@@ -53,6 +53,7 @@ public final class AssignmentService implements AgentAssigner {
     private final ActiveSnapshot snapshot;
     private final Stores stores;
     private final ComponentSets components;
+    private final MaskingComparer masking;
     private final RecentHashes recent = new RecentHashes();
     private final BoundedCache<ConfigHash, Boolean> storedSteps =
             BoundedCache.clearedWhenFull(MAX_STORED_STEPS);
@@ -82,6 +83,7 @@ public final class AssignmentService implements AgentAssigner {
         this.snapshot = snapshot;
         this.stores = stores;
         this.components = new ComponentSets(stores.agents());
+        this.masking = new MaskingComparer(stores.configs());
         this.versions = versions;
         this.bus = bus;
         this.clock = clock;
@@ -299,7 +301,11 @@ public final class AssignmentService implements AgentAssigner {
         Instant begin = clock.instant();
         AssignmentDecider.Decision decision =
                 AssignmentDecider.decide(
-                        agent, components.of(agent), versions, stores.revisions().before(current));
+                        agent,
+                        components.of(agent),
+                        versions,
+                        stores.revisions().before(current),
+                        masking);
         evaluated.accept(decision.result(), Duration.between(begin, clock.instant()));
         if (!decision.change().differsFrom(agent)) {
             // Release 0.6.0 stored no steps, and a narrower mask only pauses with them.

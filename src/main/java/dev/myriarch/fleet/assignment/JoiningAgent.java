@@ -79,8 +79,29 @@ record JoiningAgent(
                 : choice;
     }
 
-    /** For an agent that has no configuration of this fleet. */
-    Offer offer(ConfigHash assigned) {
+    /**
+     * For an agent that has no configuration of this fleet. A move that loses masking waits for a
+     * rollout, which asks for consent.
+     */
+    Offer offer(RenderedConfig assigned, MaskingComparer masking) {
+        Offer offer = offer(assigned.hash());
+        Optional<ConfigHash> had = agent.assignment().desired();
+        if (had.isEmpty() || offer.hash().isEmpty()) {
+            return offer;
+        }
+        ConfigHash next = offer.hash().get();
+        boolean loses =
+                offer.rendering()
+                        .or(() -> Optional.of(assigned).filter(each -> each.hash().equals(next)))
+                        .map(each -> masking.between(had.get(), each))
+                        .orElseGet(() -> masking.between(had.get(), next))
+                        .loses();
+        return loses
+                ? waits("the move to fleet %s loses or alters masking".formatted(fleet.name()))
+                : offer;
+    }
+
+    private Offer offer(ConfigHash assigned) {
         if (agent.assignment().desired().equals(Optional.of(assigned))) {
             return Offer.of(assigned);
         }

@@ -12,7 +12,7 @@ public interface RenderedConfigs {
 
     /** The masking steps of a configuration; none if it was stored without them. */
     default MaskSteps masks(ConfigHash hash) {
-        return MaskSteps.NONE;
+        return steps(hash).map(ConfigSteps::masks).orElse(MaskSteps.NONE);
     }
 
     /** All steps of a configuration; empty if it was stored without them. */

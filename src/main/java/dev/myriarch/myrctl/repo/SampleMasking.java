@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.repo;
 
-import dev.myriarch.delivery.rollout.graph.MaskingChange;
-import dev.myriarch.delivery.rollout.graph.MaskingDiff;
+import dev.myriarch.fleet.masking.MaskingChange;
+import dev.myriarch.fleet.masking.MaskingDiff;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.report.Markdown;

@@ -30,7 +30,8 @@ final class PipelineChangesTest {
                                 Optional.ofNullable(hosts.get(hash.hex().charAt(0)))
                                         .map(host ->
                                                 CONFIG.replace("HOST", host)
-                                                        .getBytes(StandardCharsets.UTF_8)));
+                                                        .getBytes(StandardCharsets.UTF_8)),
+                        Map.of());
 
         assertThat(found.changes())
                 .extracting(each -> each.agents() + ": " + each.change().text())
@@ -51,7 +52,8 @@ final class PipelineChangesTest {
                                                         hash.hex().startsWith("a")
                                                                 ? "${env:POD_IP}"
                                                                 : "[${env:POD_IP}]")
-                                                .getBytes(StandardCharsets.UTF_8)));
+                                                .getBytes(StandardCharsets.UTF_8)),
+                        Map.of());
 
         assertThat(found.unchecked()).isZero();
         assertThat(found.changes())

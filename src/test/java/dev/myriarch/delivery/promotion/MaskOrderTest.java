@@ -139,13 +139,14 @@ final class MaskOrderTest {
     }
 
     @Test
-    void aSourceDoesNotWaitForADeletedField() {
+    void aSourceWaitsForADeletedField() {
         source(run);
         run.minutes(SOAK - 1);
         run.steps = "{use: delete-field@1, with: {field: password}}";
         run.commit();
 
-        assertThat(run.minutes(1)).isOne();
+        assertThat(run.minutes(SOAK - 1)).isZero();
+        assertThat(run.minutes(1)).isEqualTo(2);
     }
 
     @Test

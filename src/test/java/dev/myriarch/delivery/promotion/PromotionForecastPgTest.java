@@ -9,7 +9,6 @@ import dev.myriarch.delivery.preview.Preview;
 import dev.myriarch.delivery.recovery.plan.ActionPlanner;
 import dev.myriarch.delivery.recovery.plan.PromotionPlanner;
 import dev.myriarch.fleet.assignment.FleetRenderer.Verdict;
-import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.fleet.gitops.model.PromotionOrder.Wait;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.pg.CommitHistoryPg;
@@ -160,7 +159,6 @@ final class PromotionForecastPgTest {
                         lab.database.fleetContext(),
                         commits,
                         new RevisionLabels(new HistoryStorePg(database), commits),
-                        new RenderedConfigStorePg(database),
                         () -> false);
         return new PromotionPlanner(planner, lab.skips().hotfixes())
                 .plan(

@@ -49,6 +49,7 @@ import dev.myriarch.fleet.assignment.FleetComparison;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.KnownRejections;
+import dev.myriarch.fleet.assignment.MaskingComparer;
 import dev.myriarch.fleet.assignment.MovedAgents;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RevisionCache;
@@ -189,6 +190,7 @@ public final class FleetInDatabase implements AutoCloseable {
                         rollouts(),
                         new CommitAuthorsPg(database, AuthorAliases.NONE),
                         new StoppedChanges(agents, revisions),
+                        new MaskingComparer(new RenderedConfigStorePg(database)),
                         new MovedAgents(agents, revisions, new RenderedConfigStorePg(database)),
                         database.equals(database())
                                 ? revisions

@@ -211,7 +211,8 @@ final class AssignmentDeciderTest {
                                     agent,
                                     Optional.empty(),
                                     AssignmentDeciderTest::target,
-                                    TestRevisions.none(SNAPSHOT))
+                                    TestRevisions.none(SNAPSHOT),
+                                    TestRevisions.NO_MASKS)
                             .change();
 
             assertThat(change.fleet()).as(kind.text()).isEmpty();
@@ -238,7 +239,8 @@ final class AssignmentDeciderTest {
                                 labelled,
                                 Optional.empty(),
                                 AssignmentDeciderTest::target,
-                                TestRevisions.none(snapshot))
+                                TestRevisions.none(snapshot),
+                                TestRevisions.NO_MASKS)
                         .change();
 
         assertThat(change.fleet()).hasValue("f");
@@ -254,7 +256,8 @@ final class AssignmentDeciderTest {
                                 TestAgents.linux(1, TestAgents.NONE),
                                 Optional.of(none),
                                 AssignmentDeciderTest::target,
-                                TestRevisions.none(SNAPSHOT))
+                                TestRevisions.none(SNAPSHOT),
+                                TestRevisions.NO_MASKS)
                         .change();
 
         assertThat(change.error()).startsWith("unknown_component: ");
@@ -308,7 +311,8 @@ final class AssignmentDeciderTest {
                 agent,
                 Optional.empty(),
                 AssignmentDeciderTest::target,
-                TestRevisions.none(snapshot));
+                TestRevisions.none(snapshot),
+                TestRevisions.NO_MASKS);
     }
 
     @Test
@@ -346,7 +350,8 @@ final class AssignmentDeciderTest {
                         agent,
                         Optional.empty(),
                         AssignmentDeciderTest::target,
-                        TestRevisions.none(snapshot))
+                        TestRevisions.none(snapshot),
+                        TestRevisions.NO_MASKS)
                 .change();
     }
 
@@ -355,7 +360,8 @@ final class AssignmentDeciderTest {
                 TestAgents.linux(1, before),
                 Optional.empty(),
                 AssignmentDeciderTest::target,
-                TestRevisions.none(snapshot));
+                TestRevisions.none(snapshot),
+                TestRevisions.NO_MASKS);
     }
 
     private static Optional<SemanticVersion> target(Fleet fleet) {

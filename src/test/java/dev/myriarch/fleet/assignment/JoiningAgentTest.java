@@ -72,7 +72,8 @@ class JoiningAgentTest {
                 TestAgents.linux(1, TestAgents.NONE),
                 components,
                 _ -> Optional.empty(),
-                TestRevisions.inMemory(STOPPED, Map.of("f", REVISIONS), kept));
+                TestRevisions.inMemory(STOPPED, Map.of("f", REVISIONS), kept),
+                TestRevisions.NO_MASKS);
     }
 
     private static Snapshot revision(String name, String config) {

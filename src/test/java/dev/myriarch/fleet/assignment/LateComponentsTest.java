@@ -132,7 +132,8 @@ final class LateComponentsTest {
 
     private static Decision decide(
             Agent agent, Optional<ComponentSet> components, AssignmentHistory history) {
-        return AssignmentDecider.decide(agent, components, _ -> Optional.empty(), history);
+        return AssignmentDecider.decide(
+                agent, components, _ -> Optional.empty(), history, TestRevisions.NO_MASKS);
     }
 
     private static Snapshot revision(String name) {

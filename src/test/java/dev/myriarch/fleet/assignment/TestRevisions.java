@@ -9,9 +9,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The revisions of fleets, wired as in the server. */
 public final class TestRevisions {
+    /** Knows no stored configuration, so no agent loses masking. */
+    public static final MaskingComparer NO_MASKS = new MaskingComparer(_ -> Optional.empty());
+
     private TestRevisions() {}
 
     public static RevisionStore store(Database database) {

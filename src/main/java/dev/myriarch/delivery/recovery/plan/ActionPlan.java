@@ -1,7 +1,7 @@
 package dev.myriarch.delivery.recovery.plan;
 
-import dev.myriarch.delivery.rollout.graph.MaskingChange;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
+import dev.myriarch.fleet.masking.MaskingChange;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.base.names.ShortRevision;

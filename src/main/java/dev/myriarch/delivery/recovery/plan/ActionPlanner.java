@@ -5,16 +5,10 @@ import dev.myriarch.delivery.recovery.FleetContext;
 import dev.myriarch.delivery.recovery.FleetDiff;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
-import dev.myriarch.delivery.rollout.RolloutStore;
-import dev.myriarch.delivery.rollout.RolloutTarget;
-import dev.myriarch.delivery.rollout.graph.MaskingChange;
-import dev.myriarch.delivery.rollout.graph.MaskingDiff;
-import dev.myriarch.delivery.rollout.graph.Topology;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.assignment.Pin;
-import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.gitops.model.CommitLog;
 import dev.myriarch.fleet.gitops.model.Fleet;
@@ -22,13 +16,12 @@ import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.FleetEffects.Part;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.CommitHistory;
+import dev.myriarch.fleet.masking.MaskingChange;
 import dev.myriarch.lib.base.Plural;
-import dev.myriarch.platform.domain.ConfigHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,13 +35,9 @@ public record ActionPlanner(
         FleetContext context,
         CommitHistory history,
         RevisionLabels labels,
-        RenderedConfigs rendered,
         BooleanSupplier readOnly) {
     /** A pin and a rollback of a configuration leave versions alone. */
     public static final Set<Part> CONFIG = Set.of(Part.CONFIG);
-
-    /** Bytes of configurations that one plan searches for masks. */
-    private static final int MAX_SEARCHED_BYTES = 32 << 20;
 
     ActionPlan plan(Snapshot active, ActionTarget target) {
         List<String> warnings = new ArrayList<>(warnings(target.commits()));
@@ -58,11 +47,10 @@ public record ActionPlanner(
             warnings.add(
                     "after the soak, the fleets that come after this one can get the undone change too");
         }
-        List<MaskingChange> masking = masking(target.diff(), warnings);
+        List<MaskingChange> masking = target.diff().masking().changes();
         warnings.addAll(0, masking.stream().flatMap(each -> each.warning().stream()).toList());
         List<String> masks =
-                masking.stream()
-                        .filter(each -> each.kind() != MaskingChange.Kind.GAINED)
+                target.diff().masking().losses().stream()
                         .map(each -> each.processor().id())
                         .distinct()
                         .sorted()
@@ -136,41 +124,6 @@ public record ActionPlanner(
                                     + Plural.of(diff.agents(), "agent"));
         }
         return warnings;
-    }
-
-    /** Adds a warning if it could not search the configuration of every agent that changes. */
-    private List<MaskingChange> masking(FleetDiff diff, List<String> warnings) {
-        Set<MaskingChange> found = new TreeSet<>();
-        long room = MAX_SEARCHED_BYTES;
-        int searched = 0;
-        for (RolloutStore.RefChange change : diff.changes()) {
-            RolloutTarget.Refs refs = change.refs();
-            if (refs.from().isEmpty()) {
-                searched += change.agents();
-            } else if (room > 0) {
-                var from = new ConfigHash(refs.from());
-                var to = new ConfigHash(refs.to());
-                Optional<byte[]> before = diff.configs(rendered).find(from);
-                Optional<byte[]> after = diff.configs(rendered).find(to);
-                if (before.isPresent() && after.isPresent()) {
-                    MaskingDiff masking =
-                            MaskingDiff.of(
-                                    Topology.of(before.get())
-                                            .withMasks(diff.configs(rendered).masks(from)),
-                                    Topology.of(after.get())
-                                            .withMasks(diff.configs(rendered).masks(to)));
-                    found.addAll(masking.changes());
-                    room -= before.get().length + after.get().length;
-                    searched += masking.isComplete() ? change.agents() : 0;
-                }
-            }
-        }
-        if (!diff.changes().isEmpty() && searched < diff.changed()) {
-            warnings.add(
-                    "the check for lost masking covers %d of the %s that change"
-                            .formatted(searched, Plural.of(diff.changed(), "agent")));
-        }
-        return List.copyOf(found);
     }
 
     /**
@@ -251,6 +204,7 @@ public record ActionPlanner(
                 renderer.members(fleet.name()).iterator(),
                 _ -> false,
                 agent -> renderer.render(source, agent),
+                context.requested().masking(),
                 isOver);
     }
 }

@@ -1,7 +1,6 @@
 package dev.myriarch.delivery.recovery.plan;
 
 import dev.myriarch.delivery.recovery.FleetContext;
-import dev.myriarch.delivery.rollout.graph.MaskingChange;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.FleetSource;
@@ -9,6 +8,7 @@ import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.masking.MaskingChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

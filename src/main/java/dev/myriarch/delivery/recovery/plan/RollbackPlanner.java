@@ -15,14 +15,17 @@ import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.assignment.JoinedAgents;
+import dev.myriarch.fleet.assignment.MaskingComparer;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.masking.MaskingDiff;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -176,11 +179,10 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                                 each.getValue().size(),
                                 each.getValue().getFirst().agent()))
                 .sorted(Comparator.comparingInt(RolloutStore.RefChange::agents).reversed())
-                .limit(FleetDiff.MAX_GROUPS)
                 .toList();
     }
 
-    private static FleetDiff diff(
+    private FleetDiff diff(
             Rollout rollout,
             int changed,
             List<RolloutStore.RefChange> changes,
@@ -189,6 +191,16 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
         joined.previous()
                 .forEach((hash, config) ->
                         configs.put(hash, new FleetDiff.Config(config.body(), config.steps())));
+        MaskingComparer comparer = planner.context().requested().masking();
+        Set<MaskingDiff> masking = new HashSet<>();
+        for (RolloutStore.RefChange each : changes) {
+            var had = new ConfigHash(each.refs().from());
+            var next = new ConfigHash(each.refs().to());
+            masking.add(
+                    Optional.ofNullable(joined.previous().get(next))
+                            .map(config -> comparer.between(had, config))
+                            .orElseGet(() -> comparer.between(had, next)));
+        }
         return new FleetDiff(
                 rollout.counts().total() + joined.targets().size(),
                 true,
@@ -198,7 +210,8 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                 true,
                 0,
                 "",
-                changes,
-                configs);
+                changes.stream().limit(FleetDiff.MAX_GROUPS).toList(),
+                configs,
+                MaskingDiff.merged(masking));
     }
 }

@@ -20,6 +20,7 @@ import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.ContentCounters;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import dev.myriarch.fleet.masking.MaskingChange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -96,9 +97,10 @@ record ContentRule(RoundInput round, ControlGroup control) {
     private boolean isDeclared(Observation seen, ContentDamage damage) {
         boolean isLeftToGraph =
                 damage == ContentDamage.LESS_MASKED
-                        && round.rules().pausesOnUndeclaredEffect()
-                        && seen.scope().graph().maskingLosses().stream()
-                                .anyMatch(each -> each.signal().equals(LOGS));
+                        && seen.scope().graph().masking().losses().stream()
+                                .anyMatch(each ->
+                                        each.kind() == MaskingChange.Kind.LOST
+                                                && each.signal() == FlowSignal.LOGS);
         return isLeftToGraph
                 || seen.scope().graph().contentEditors().stream()
                         .anyMatch(

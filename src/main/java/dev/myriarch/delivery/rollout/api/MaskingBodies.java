@@ -1,6 +1,6 @@
 package dev.myriarch.delivery.rollout.api;
 
-import dev.myriarch.delivery.rollout.graph.MaskingChange;
+import dev.myriarch.fleet.masking.MaskingChange;
 import dev.myriarch.platform.gen.MaskingChangeDto;
 import java.util.List;
 

@@ -217,7 +217,12 @@ public final class RolloutHandlers {
             ActionPrecondition precondition =
                     new ActionPrecondition(
                             body.expectedStatus().map(RolloutStatus::of), Optional.empty());
-            return act(request, action, body.reason(), precondition);
+            return act(
+                    request,
+                    action,
+                    body.reason(),
+                    body.allowUnmasked().orElse(false),
+                    precondition);
         };
     }
 
@@ -226,7 +231,7 @@ public final class RolloutHandlers {
         ActionPrecondition precondition =
                 new ActionPrecondition(
                         body.expectedStatus().map(RolloutStatus::of), Optional.of(body.wave()));
-        return act(request, OperatorAction.APPROVE, body.reason(), precondition);
+        return act(request, OperatorAction.APPROVE, body.reason(), false, precondition);
     }
 
     private ApiResponse acceptFinding(ApiRequest request) throws IOException {
@@ -248,10 +253,12 @@ public final class RolloutHandlers {
             ApiRequest request,
             OperatorAction action,
             Optional<String> reason,
+            boolean allowUnmasked,
             ActionPrecondition precondition) {
         requireChange(request);
         Person person = person(request);
-        Requested requested = new Requested(action, person, reason.orElse("").strip());
+        Requested requested =
+                new Requested(action, person, reason.orElse("").strip(), "", allowUnmasked);
         return rollout(actor.act(id(request), requested, precondition).id(), request);
     }
 

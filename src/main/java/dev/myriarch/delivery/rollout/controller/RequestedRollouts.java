@@ -10,6 +10,7 @@ import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.RolloutViews;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.assignment.MaskingComparer;
 import dev.myriarch.fleet.assignment.MovedAgents;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.Fleet;
@@ -43,6 +44,10 @@ public final class RequestedRollouts {
     /** Finds the agents that a revert leaves out. */
     public MovedAgents moved() {
         return planning.moved();
+    }
+
+    public MaskingComparer masking() {
+        return planning.stores().masking();
     }
 
     /** The fleet's policy for configurations. */

@@ -20,6 +20,7 @@ import dev.myriarch.delivery.rollout.engine.ActionRecord;
 import dev.myriarch.delivery.rollout.engine.ActionRules;
 import dev.myriarch.delivery.rollout.engine.RolloutDecider;
 import dev.myriarch.delivery.rollout.plan.FreezeUpdates;
+import dev.myriarch.fleet.assignment.MaskingComparer;
 import dev.myriarch.fleet.assignment.MovedAgents;
 import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.fleet.assignment.StoppedChanges;
@@ -74,6 +75,7 @@ public final class RolloutRunner {
             RolloutStore rollouts,
             CommitAuthors authors,
             StoppedChanges stopped,
+            MaskingComparer masking,
             MovedAgents moved,
             RevisionCache revisions,
             Rejections rejections,

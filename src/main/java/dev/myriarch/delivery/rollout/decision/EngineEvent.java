@@ -32,9 +32,19 @@ public sealed interface EngineEvent {
      *
      * @param reason may be empty
      * @param finding the ID for {@link OperatorAction#ACCEPT_FINDING}; empty for other actions
+     * @param allowUnmasked the person consents to the masking that the action loses
      */
-    record Requested(OperatorAction action, Person person, String reason, String finding)
+    record Requested(
+            OperatorAction action,
+            Person person,
+            String reason,
+            String finding,
+            boolean allowUnmasked)
             implements EngineEvent {
+        public Requested(OperatorAction action, Person person, String reason, String finding) {
+            this(action, person, reason, finding, false);
+        }
+
         public Requested(OperatorAction action, Person person, String reason) {
             this(action, person, reason, "");
         }

@@ -6,6 +6,8 @@ import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import dev.myriarch.fleet.masking.MaskingChange;
+import dev.myriarch.fleet.masking.MaskingDiff;
 import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -71,16 +73,16 @@ public record GraphDiff(
                 List.copyOf(changes),
                 ContentEditors.of(before, after),
                 paths.isPresent(),
-                MaskingDiff.of(before, after, paths));
+                MaskingDiff.of(before.masking(), after.masking()));
     }
 
     /**
-     * One for each processor and signal that loses masking. A mask that finds less is declared like
-     * one that leaves its path.
+     * One for each processor and signal that loses or alters masking. A mask that finds less is
+     * declared like one that leaves its path.
      */
     public List<GraphChange> maskingLosses() {
         Map<ComponentSignal, String> texts = new TreeMap<>();
-        for (MaskingChange each : masking.of(MaskingChange.Kind.LOST)) {
+        for (MaskingChange each : masking.losses()) {
             texts.merge(
                     new ComponentSignal(each.processor(), each.signal()),
                     each.text(),

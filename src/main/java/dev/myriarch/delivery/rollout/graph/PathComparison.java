@@ -65,13 +65,6 @@ final class PathComparison {
         }
     }
 
-    /**
-     * The processors on a path after the change, and on the one that it continues.
-     *
-     * @param old empty for a new path
-     */
-    record Match(Optional<List<ComponentSignal>> old, List<ComponentSignal> next) {}
-
     private PathComparison(Side before, Side after) {
         this.before = before;
         this.after = after;
@@ -84,21 +77,6 @@ final class PathComparison {
 
     private static Optional<Side> side(Topology config) {
         return DataPath.all(config).map(paths -> new Side(config, paths));
-    }
-
-    List<Match> matches() {
-        List<Match> matches = new ArrayList<>();
-        DataPath.groups(after.paths, after::delivery)
-                .forEach(paths -> {
-                    List<DataPath> earlier = earlier(paths);
-                    for (DataPath path : paths) {
-                        matches.add(
-                                new Match(
-                                        predecessor(earlier, path).map(DataPath::processors),
-                                        path.processors()));
-                    }
-                });
-        return matches;
     }
 
     List<GraphChange> changes() {

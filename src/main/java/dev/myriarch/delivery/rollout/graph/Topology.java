@@ -8,6 +8,8 @@ import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
+import dev.myriarch.fleet.masking.MaskingDiff;
+import dev.myriarch.fleet.masking.MaskingOutline;
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.pipelines.Pipelines;
@@ -107,14 +109,8 @@ public final class Topology {
         return new Topology(view, steps);
     }
 
-    Optional<MaskSteps.Mask> mask(ComponentRef processor) {
-        return masks.find(processor.id());
-    }
-
-    Map<ComponentRef, MaskSteps.Mask> masks(List<ComponentRef> processors) {
-        Map<ComponentRef, MaskSteps.Mask> found = new TreeMap<>();
-        processors.forEach(each -> mask(each).ifPresent(step -> found.put(each, step)));
-        return found;
+    public MaskingOutline masking() {
+        return MaskingOutline.of(config, masks);
     }
 
     /**

@@ -4,7 +4,6 @@ import dev.myriarch.fleet.assignment.RenderedConfigStore;
 import dev.myriarch.fleet.blueprint.collector.ConfiguredComponents;
 import dev.myriarch.fleet.blueprint.collector.HostReferences;
 import dev.myriarch.fleet.blueprint.render.ConfigSteps;
-import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.json.Json;
@@ -16,7 +15,7 @@ import java.util.Optional;
 /** The table {@code rendered_configs} in PostgreSQL. Thread-safe. */
 public final class RenderedConfigStorePg implements RenderedConfigStore {
     private static final String FIND = "SELECT body FROM rendered_configs WHERE hash = ?";
-    private static final String MASKS = "SELECT masks FROM rendered_configs WHERE hash = ?";
+
     private static final String STEPS =
             "SELECT steps FROM rendered_configs WHERE hash = ? AND steps IS NOT NULL";
     private static final String LAYERS =
@@ -41,15 +40,6 @@ public final class RenderedConfigStorePg implements RenderedConfigStore {
     public Optional<byte[]> find(ConfigHash hash) {
         return database.one(
                 FIND, parameters -> parameters.text(hash.hex()), row -> row.bytes("body"));
-    }
-
-    @Override
-    public MaskSteps masks(ConfigHash hash) {
-        return database.one(
-                        MASKS,
-                        parameters -> parameters.text(hash.hex()),
-                        row -> MaskSteps.fromValue(Json.read(row.text("masks"))))
-                .orElse(MaskSteps.NONE);
     }
 
     @Override

@@ -8,15 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * The masking steps of one rendering, by the IDs of their processors. The server stores them with
- * the configuration, whose generated statements no longer show the arguments. Immutable.
- */
+/** The masking steps of one rendering, by the IDs of their processors. Immutable. */
 public record MaskSteps(Map<String, Mask> byProcessor) {
     public static final MaskSteps NONE = new MaskSteps(Map.of());
 
-    /** The catalogue entries whose steps mask. */
-    public static final Set<String> ENTRIES = Set.of("mask", "mask-field");
+    public static final String DELETE_FIELD = "delete-field";
+
+    /** The catalogue entries whose steps keep values from being exported. */
+    public static final Set<String> ENTRIES = Set.of("mask", "mask-field", DELETE_FIELD);
 
     public MaskSteps {
         byProcessor = Map.copyOf(byProcessor);
@@ -29,6 +28,10 @@ public record MaskSteps(Map<String, Mask> byProcessor) {
         public Mask {
             arguments = Map.copyOf(arguments);
         }
+
+        public String entry() {
+            return use.entry();
+        }
     }
 
     public static MaskSteps of(List<RenderedStep> steps) {
@@ -39,7 +42,7 @@ public record MaskSteps(Map<String, Mask> byProcessor) {
         return Optional.ofNullable(byProcessor.get(processor));
     }
 
-    /** The stored form. */
+    /** The column {@code masks}, which only replicas of release 0.7.0 read. */
     public Value toValue() {
         Map<String, Value> masks = new TreeMap<>();
         byProcessor.forEach((id, mask) ->
@@ -52,20 +55,5 @@ public record MaskSteps(Map<String, Mask> byProcessor) {
                                         "version", Value.of(mask.use().version()),
                                         "with", new Value.Mapping(mask.arguments())))));
         return new Value.Mapping(masks);
-    }
-
-    /** Reads {@link #toValue}. A step of another form counts as a processor without a step. */
-    public static MaskSteps fromValue(Value stored) {
-        Map<String, Mask> masks = new TreeMap<>();
-        stored.entriesOrEmpty()
-                .forEach((id, each) -> {
-                    if (each.at("name") instanceof Value.Text(String name)
-                            && each.at("entry") instanceof Value.Text(String entry)
-                            && each.at("version") instanceof Value.Int(var version)) {
-                        var use = new Step.Use(entry, version.intValue());
-                        masks.put(id, new Mask(name, use, each.at("with").entriesOrEmpty()));
-                    }
-                });
-        return new MaskSteps(masks);
     }
 }

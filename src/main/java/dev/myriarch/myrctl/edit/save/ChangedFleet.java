@@ -1,14 +1,14 @@
 package dev.myriarch.myrctl.edit.save;
 
 import dev.myriarch.delivery.edit.draft.FleetRendering;
-import dev.myriarch.delivery.rollout.graph.MaskingChange;
-import dev.myriarch.delivery.rollout.graph.MaskingDiff;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Inventory;
 import dev.myriarch.fleet.gitops.model.RepositoryObject;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.masking.MaskingChange;
+import dev.myriarch.fleet.masking.MaskingDiff;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -73,7 +73,7 @@ final class MaskingGatePgTest {
     @Test
     void firstNarrowerMaskAfterAnUpgradePauses() {
         try (ReportingFleet fleet = masked("pause")) {
-            fleet.database.database().update("UPDATE rendered_configs SET masks = '{}'", _ -> {});
+            fleet.database.database().update("UPDATE rendered_configs SET steps = NULL", _ -> {});
             fleet.database.evaluateAfterUpgrade();
 
             assertThat(find(fleet, "cards").state().status()).isEqualTo(RolloutStatus.PAUSED);

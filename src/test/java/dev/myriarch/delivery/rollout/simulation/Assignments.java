@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.simulation;
 import dev.myriarch.delivery.recovery.RevisionReconciler;
 import dev.myriarch.fleet.assignment.AssignmentChange;
 import dev.myriarch.fleet.assignment.AssignmentDecider;
+import dev.myriarch.fleet.assignment.TestRevisions;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Duration;
@@ -69,7 +70,8 @@ final class Assignments {
                         row.toAgent(),
                         Optional.empty(),
                         _ -> Optional.empty(),
-                        world.mind().history(world.revisions().cache().before(active)));
+                        world.mind().history(world.revisions().cache().before(active)),
+                        TestRevisions.NO_MASKS);
         decision.renderings()
                 .forEach(each -> world.store().put(each.hash(), each.body(), each.fleet()));
         AssignmentChange change = decision.change();

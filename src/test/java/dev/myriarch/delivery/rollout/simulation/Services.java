@@ -11,6 +11,7 @@ import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.RolloutViews;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.assignment.FleetRenderer;
+import dev.myriarch.fleet.assignment.MaskingComparer;
 import dev.myriarch.fleet.assignment.MovedAgents;
 import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.fleet.assignment.StoppedChanges;
@@ -54,6 +55,7 @@ record Services(
                                 rollouts,
                                 new SimulatedAuthors(world),
                                 stopped,
+                                new MaskingComparer(stores::config),
                                 new MovedAgents(agents, revisions, stores::config),
                                 revisions,
                                 (_, _, _) -> List.of(),

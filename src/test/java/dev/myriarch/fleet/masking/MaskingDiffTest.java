@@ -1,14 +1,16 @@
-package dev.myriarch.delivery.rollout.graph;
+package dev.myriarch.fleet.masking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.rollout.graph.MaskingChange.Kind;
 import dev.myriarch.fleet.blueprint.Step;
 import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.fleet.masking.MaskingChange.Kind;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.testing.Seeds;
 import dev.myriarch.testing.StepBlueprints;
 import java.nio.charset.StandardCharsets;
@@ -67,9 +69,13 @@ final class MaskingDiffTest {
                     {use: mask-field@1, where: a=b, with: {field: a}} | {use: mask-field@1, with: {field: a}} | gained logs: mask-field is no longer limited by where
                     {use: mask-field@1, source: app, with: {field: a}} | {use: mask-field@1, source: app, with: {field: a}}, {use: mask-field@1, name: more, source: other, with: {field: a}} | gained logs: more also masks the field a
                     {use: mask@1} | {use: parse-json@1}, {use: mask@1} | ""
-                    {use: mask@1} | {use: mask@2} | gained logs: mask moves on from mask@1 to mask@2
-                    {use: mask@1} | {use: mask@2, with: {keep: [a]}} | lost logs: mask has a new value in keep; gained logs: mask moves on from mask@1 to mask@2
+                    {use: mask@1} | {use: mask@2} | ""
+                    {use: mask@1} | {use: mask@2, with: {keep: [a]}} | lost logs: mask has a new value in keep
                     {use: mask@2} | {use: mask@2, with: {keep: [a]}} | lost logs: mask has a new value in keep
+                    {use: mask@2} | {use: mask@1} | ""
+                    {use: mask@1, with: {patterns: [a, b]}} | {use: mask@1, with: {patterns: [c]}} | altered logs: mask has 2 edited or removed patterns
+                    {use: delete-field@1, with: {field: card}} | "" | lost logs: delete-field no longer deletes the field card
+                    "" | {use: delete-field@1, with: {field: card}} | gained logs: delete-field now deletes the field card
                     """)
     void comparesStepsByTheirArguments(String before, String after, String expected) {
         assertThat(texts(MaskingDiff.of(rendered(before), rendered(after)))).isEqualTo(expected);
@@ -81,9 +87,9 @@ final class MaskingDiffTest {
             delimiter = '|',
             textBlock =
                     """
-                    {use: mask@1} | '' | logs: mask does not find secrets
-                    {use: mask@1, with: {fields: [a]}} | {use: mask@1} | logs: mask does not mask the field a
-                    {use: mask@2} | {use: mask@1} | logs: mask uses mask@1 instead of mask@2
+                            {use: mask@1} | '' | logs: mask does not find secrets
+                            {use: mask@1, with: {fields: [a]}} | {use: mask@1} | logs: mask does not mask the field a
+                    {use: delete-field@1, with: {field: a}} | '' | logs: delete-field does not delete the field a
                     """)
     void missingMaskingDoesNotClaimThatTheFleetHadIt(String inGit, String offered, String text) {
         assertThat(MaskingDiff.of(rendered(inGit), rendered(offered)).changes())
@@ -107,6 +113,15 @@ final class MaskingDiffTest {
                     logs: otlp > redaction > otlp | logs: otlp > redaction > otlp; logs/2: otlp >> nop | ''
                     logs: otlp >> otlp | logs: otlp >> otlp; logs/2: syslog > redaction > otlp | gained logs: the processor redaction now masks
                     logs: otlp > batch > otlp | logs: otlp >> otlp | ''
+                    logs: otlp > redaction > otlp | logs: otlp > redaction > otlp; logs/2: otlp >> otlp/other | lost logs: the processor redaction does not mask on the new path from otlp to otlp/other
+                    logs: otlp > redaction > otlp | logs: otlp > redaction > otlp; logs/2: otlp >> otlp | lost logs: the processor redaction no longer masks on one of the paths
+                    logs: otlp > redaction > otlp | logs: otlp > redaction > otlp; logs/2: otlp > redaction/renamed > otlp/other | ''
+                    logs: otlp > redaction > otlp | logs: otlp > redaction > otlp, otlp/other | ''
+                    logs: otlp > redaction > otlp | logs: otlp > redaction > otlp, forward; logs/2: forward >> otlp/other | ''
+                    logs: otlp > redaction > otlp | logs: otlp > redaction > otlp; traces: otlp >> otlp/other | ''
+                    logs: otlp > redaction > otlp; logs/2: syslog >> otlp/other | logs: otlp > redaction > otlp; logs/2: syslog, otlp >> otlp/other | lost logs: the processor redaction does not mask on the new path from otlp to otlp/other
+                    logs: otlp > redaction > otlp; logs/2: otlp >> file | logs: otlp > redaction > otlp; logs/2: otlp >> file, otlp/other | lost logs: the processor redaction does not mask on the new path from otlp to otlp/other
+                    logs: otlp > redaction > otlp; logs/2: otlp >> file | logs: otlp > redaction > otlp; logs/2: otlp >> file/renamed | ''
                     """)
     void comparesOtherProcessorsAlongThePaths(String before, String after, String expected) {
         assertThat(texts(MaskingDiff.of(config("", before), config("", after))))
@@ -115,16 +130,19 @@ final class MaskingDiffTest {
 
     @Test
     void stepOfAConfigurationStoredWithoutStepsIsAlteredIfEditedAndLostIfRemoved() {
-        Topology before = Topology.of(rendered("{use: mask@1}").body());
+        MaskingOutline before =
+                new OutlineReader().read(rendered("{use: mask@1}").body(), MaskSteps.NONE);
 
-        assertThat(texts(MaskingDiff.of(before, Topology.of(rendered("")))))
+        assertThat(texts(MaskingDiff.of(before, new OutlineReader().read(rendered("")))))
                 .isEqualTo("lost logs: the processor transform/mask no longer masks");
         assertThat(
                         texts(
                                 MaskingDiff.of(
                                         before,
-                                        Topology.of(
-                                                rendered("{use: mask@1, with: {find: [cards]}}")))))
+                                        new OutlineReader()
+                                                .read(
+                                                        rendered(
+                                                                "{use: mask@1, with: {find: [cards]}}")))))
                 .isEqualTo("altered logs: the processor transform/mask has other settings");
     }
 
@@ -133,8 +151,8 @@ final class MaskingDiffTest {
             delimiter = '|',
             textBlock =
                     """
-                    2 | '' | 1 | '' | lost logs: m0 goes back from mask@2 to mask@1
-                    1 | '' | 2 | ,"keep":[],"deep":true | gained logs: m0 moves on from mask@1 to mask@2
+                    2 | '' | 1 | '' | ''
+                    1 | '' | 2 | ,"keep":[],"deep":true | ''
                     2 | ,"keep":["a"] | 2 | ,"keep":["a","b"] | lost logs: m0 has a new value in keep
                     2 | ,"keep":["a"] | 2 | ,"keep":[] | altered logs: m0 has fewer values in keep
                     2 | ,"deep":true | 2 | ,"deep":false | lost logs: m0 may mask less with another deep
@@ -151,26 +169,55 @@ final class MaskingDiffTest {
     }
 
     @Test
-    void storedStepsEqualTheRenderedOnes() {
-        MaskSteps steps =
-                MaskSteps.of(
-                        rendered("{use: mask@1}, {use: mask-field@1, with: {field: a}}").steps());
+    void stepsWithEqualArgumentsAreEqualWhateverTheirStatements() {
+        RenderResult.Rendered now = rendered("{use: mask@2}");
+        byte[] other =
+                new String(now.body(), StandardCharsets.UTF_8)
+                        .replace("error_mode: silent", "error_mode: ignore")
+                        .getBytes(StandardCharsets.UTF_8);
+        var reader = new OutlineReader();
+        MaskingOutline upgraded = reader.read(other, MaskSteps.of(now.steps()));
 
-        assertThat(steps.byProcessor()).hasSize(2);
-        assertThat(MaskSteps.fromValue(Json.read(Json.write(steps.toValue())))).isEqualTo(steps);
+        assertThat(upgraded).isNotEqualTo(reader.read(now));
+        assertThat(MaskingDiff.of(reader.read(now), upgraded).changes()).isEmpty();
+    }
+
+    @Test
+    void readerFindsWhatTheWholeTreeShows() {
+        RenderResult.Rendered both =
+                rendered(
+                        "{use: mask@2}, {use: mask-field@1, with: {field: a}}, {use: mask@1, name: more}");
+        MaskingOutline read = new OutlineReader().read(both);
+
+        assertThat(read.processors()).hasSize(3);
+        assertThat(read)
+                .isEqualTo(MaskingOutline.of(tree(both.body()), MaskSteps.of(both.steps())));
+    }
+
+    @Test
+    void lossesWithOneTextHaveOtherIds() {
+        String patterns = "{use: mask@1, with: {patterns: [%s]}}";
+        RenderResult.Rendered all = rendered(patterns.formatted("a, b"));
+        MaskingDiff first = MaskingDiff.of(all, rendered(patterns.formatted("b")));
+        MaskingDiff second = MaskingDiff.of(all, rendered(patterns.formatted("a")));
+
+        assertThat(texts(first)).isEqualTo(texts(second));
+        assertThat(first.lossIds()).isNotEmpty().doesNotContainAnyElementsOf(second.lossIds());
+        assertThat(MaskingDiff.of(all, rendered(patterns.formatted(""))).lossIds())
+                .isEqualTo(MaskingDiff.merged(List.of(first, second)).lossIds());
     }
 
     @Test
     void everyStepNamedMaskIsComparedByItsArguments() {
         assertThat(StepEntries.bundled().versions().keySet().stream().map(Step.Use::entry))
                 .filteredOn(each -> each.contains("mask"))
-                .hasSameElementsAs(MaskSteps.ENTRIES);
+                .isSubsetOf(MaskSteps.ENTRIES);
     }
 
     @Test
-    void tooManyPathsAreComparedByPipelineName() {
+    void tooManyPathsCountAsAlteredMasking() {
         String many =
-                IntStream.range(0, DataPath.MAX_HOPS)
+                IntStream.range(0, MaskedPath.MAX_PATHS)
                         .mapToObj("; traces/%d: otlp >> otlp"::formatted)
                         .collect(Collectors.joining());
         MaskingDiff diff =
@@ -178,31 +225,27 @@ final class MaskingDiffTest {
                         config("", "logs: otlp > redaction > otlp" + many),
                         config("", "logs: otlp >> otlp" + many));
 
-        assertThat(diff.isComplete()).isFalse();
-        assertThat(diff.of(Kind.LOST)).hasSize(1);
+        assertThat(texts(diff))
+                .isEqualTo(
+                        "altered logs: the paths around the processor redaction are too many to compare");
     }
 
-    /** The model keeps the newest version that finds each kind and field, in whichever step. */
+    /** The model keeps each kind and field that is found, by whichever step and version. */
     @Test
-    void losesExactlyIfSomethingIsNoLongerFoundOrOnlyByAnOlderVersion() {
+    void losesExactlyIfSomethingIsNoLongerFound() {
         Random random = Seeds.random();
         Set<Boolean> outcomes = new HashSet<>();
         for (int round = 0; round < 300; round++) {
             List<MaskSteps.Mask> before = randomMasks(random);
             List<MaskSteps.Mask> after = randomMasks(random);
-            Map<String, Integer> old = found(before);
-            Map<String, Integer> next = found(after);
-            boolean loses =
-                    old.entrySet().stream()
-                            .anyMatch(
-                                    each -> next.getOrDefault(each.getKey(), 0) < each.getValue());
+            Set<String> old = found(before);
+            Set<String> next = found(after);
+            boolean loses = !next.containsAll(old);
             MaskingDiff diff = MaskingDiff.of(steps(before), steps(after));
 
-            assertThat(!diff.of(Kind.LOST).isEmpty())
-                    .as("%s to %s", before, after)
-                    .isEqualTo(loses);
-            assertThat(diff.of(Kind.ALTERED)).isEmpty();
-            if (!old.keySet().containsAll(next.keySet())) {
+            assertThat(diff.loses()).as("%s to %s", before, after).isEqualTo(loses);
+            assertThat(diff.changes()).noneMatch(each -> each.kind() == Kind.ALTERED);
+            if (!old.containsAll(next)) {
                 assertThat(diff.gainsOrAlters()).as("%s to %s", before, after).isTrue();
             }
             List<MaskSteps.Mask> shuffled = new ArrayList<>(before);
@@ -231,14 +274,11 @@ final class MaskingDiffTest {
         return Value.ofTexts(Stream.of(values).filter(_ -> random.nextBoolean()).toList());
     }
 
-    private static Map<String, Integer> found(List<MaskSteps.Mask> masks) {
-        Map<String, Integer> versions = new HashMap<>();
-        for (MaskSteps.Mask mask : masks) {
-            mask.arguments().values().stream()
-                    .flatMap(each -> each.textsOrEmpty().stream())
-                    .forEach(each -> versions.merge(each, mask.use().version(), Math::max));
-        }
-        return versions;
+    private static Set<String> found(List<MaskSteps.Mask> masks) {
+        return masks.stream()
+                .flatMap(each -> each.arguments().values().stream())
+                .flatMap(each -> each.textsOrEmpty().stream())
+                .collect(Collectors.toSet());
     }
 
     private static MaskSteps.Mask mask(int index, int version, Value with) {
@@ -247,7 +287,7 @@ final class MaskingDiffTest {
     }
 
     /** The settings of each processor differ exactly if its step does. */
-    private static Topology steps(List<MaskSteps.Mask> masks) {
+    private static MaskingOutline steps(List<MaskSteps.Mask> masks) {
         Map<String, MaskSteps.Mask> byId = new HashMap<>();
         StringBuilder processors = new StringBuilder();
         List<String> ids = new ArrayList<>();
@@ -263,9 +303,9 @@ final class MaskingDiffTest {
                                     Json.write(new Value.Mapping(mask.arguments()))));
         }
         return config(
-                        processors.toString(),
-                        "logs: otlp > %s > otlp".formatted(String.join(", ", ids)))
-                .withMasks(new MaskSteps(byId));
+                processors.toString(),
+                "logs: otlp > %s > otlp".formatted(String.join(", ", ids)),
+                new MaskSteps(byId));
     }
 
     private static RenderResult.Rendered rendered(String steps) {
@@ -280,7 +320,15 @@ final class MaskingDiffTest {
         return StepBlueprints.render(StepBlueprints.of("", team).snapshot(), Map.of());
     }
 
-    private static Topology config(String processors, String pipelines) {
+    private static MaskingOutline config(String processors, String pipelines) {
+        return config(processors, pipelines, MaskSteps.NONE);
+    }
+
+    private static Value tree(byte[] text) {
+        return YamlReader.read(text, YamlLimits.defaults()).getFirst().toValue();
+    }
+
+    private static MaskingOutline config(String processors, String pipelines, MaskSteps steps) {
         StringBuilder text =
                 new StringBuilder(COMPONENTS + processors + "service:\n  pipelines:\n");
         for (String pipeline : pipelines.split("; ", -1)) {
@@ -288,7 +336,7 @@ final class MaskingDiffTest {
                     "    %s: {receivers: [%s], processors: [%s], exporters: [%s]}\n"
                             .formatted((Object[]) pipeline.split("[:>]", -1)));
         }
-        return Topology.of(text.toString().getBytes(StandardCharsets.UTF_8));
+        return MaskingOutline.of(tree(text.toString().getBytes(StandardCharsets.UTF_8)), steps);
     }
 
     private static String texts(MaskingDiff diff) {

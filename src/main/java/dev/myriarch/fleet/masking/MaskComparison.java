@@ -1,11 +1,12 @@
-package dev.myriarch.delivery.rollout.graph;
+package dev.myriarch.fleet.masking;
 
-import dev.myriarch.delivery.rollout.graph.MaskingChange.Kind;
+import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.fleet.blueprint.render.MaskSteps.Mask;
-import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.FlowSignal;
+import dev.myriarch.fleet.masking.MaskingChange.Kind;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,12 +17,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Compares the masking steps of one path by their versions and arguments. What a step finds is kept
- * if any step of its entry still finds it, so renaming, splitting and merging steps loses nothing.
- * Pure.
+ * Compares the masking steps of one path by their arguments, whatever their versions and
+ * statements. What a step finds is kept if any step of its entry still finds it, so renaming,
+ * splitting and merging steps loses nothing. Pure.
  */
-record MaskComparison(
-        FlowSignal signal, Map<ComponentRef, Mask> old, Map<ComponentRef, Mask> next) {
+record MaskComparison(FlowSignal signal, Map<String, Mask> old, Map<String, Mask> next) {
     /**
      * What the arguments of the masking entries do. Any other list counts as exceptions, such as
      * keys to keep, and any other value as one whose change masks less.
@@ -61,22 +61,36 @@ record MaskComparison(
         }
     }
 
-    record Difference(Kind kind, String text) {}
+    /**
+     * @param facts one for each value that differs
+     */
+    record Difference(Kind kind, String text, List<String> facts) {
+        Difference about(Stream<String> values) {
+            return new Difference(kind, text, values.toList());
+        }
+    }
 
     /** What becomes of all that an old step has masked. */
-    Stream<Difference> ofOld(ComponentRef processor) {
+    Stream<Difference> ofOld(String processor) {
         Mask mask = Objects.requireNonNull(old.get(processor));
         List<Difference> found = new ArrayList<>();
         for (String key : selectors(mask)) {
             List<String> lost = missing(mask, key, next);
-            if (role(key) == Role.PATTERNS && !lost.isEmpty()) {
-                int fewer = lost.size() - added(processor, key);
+            List<String> instead = role(key) == Role.PATTERNS ? added(processor, key) : List.of();
+            if (!lost.isEmpty()) {
+                Difference difference =
+                        instead.isEmpty()
+                                ? difference(Kind.LOST, mask, "no longer", finds(mask, key, lost))
+                                : difference(
+                                        Kind.ALTERED,
+                                        mask,
+                                        "has",
+                                        lost.size() == 1
+                                                ? "an edited pattern"
+                                                : lost.size() + " edited or removed patterns");
                 found.add(
-                        fewer > 0
-                                ? difference(Kind.LOST, mask, "no longer finds", patterns(fewer))
-                                : difference(Kind.ALTERED, mask, "has", "an edited pattern"));
-            } else if (!lost.isEmpty()) {
-                found.add(difference(Kind.LOST, mask, "no longer", finds(key, lost)));
+                        difference.about(
+                                lost.stream().map(each -> fact(key, List.of(each), instead))));
             }
             for (String value : values(mask, key)) {
                 // An edited pattern goes on in the same step, whose other arguments still count.
@@ -94,18 +108,13 @@ record MaskComparison(
     }
 
     /** What a new step finds, and no old one did. */
-    Stream<Difference> ofNew(ComponentRef processor) {
+    Stream<Difference> ofNew(String processor) {
         Mask mask = Objects.requireNonNull(next.get(processor));
         List<Difference> found = new ArrayList<>();
         for (String key : selectors(mask)) {
             List<String> gained = missing(mask, key, old);
-            if (role(key) == Role.PATTERNS) {
-                int more = gained.size() - removed(processor, key);
-                if (more > 0) {
-                    found.add(difference(Kind.GAINED, mask, "now finds", patterns(more)));
-                }
-            } else if (!gained.isEmpty()) {
-                found.add(difference(Kind.GAINED, mask, "now", finds(key, gained)));
+            if (!gained.isEmpty() && !(role(key) == Role.PATTERNS && hasRemoved(processor, key))) {
+                found.add(difference(Kind.GAINED, mask, "now", finds(mask, key, gained)));
             }
             // A further step can find the same in other data, or in other parts of a field.
             for (String value : values(mask, key)) {
@@ -113,44 +122,49 @@ record MaskComparison(
                         && !gained.contains(value)
                         && finders(mask, key, value, old)
                                 .allMatch(each ->
-                                        next.containsValue(each)
+                                        next.values().stream().anyMatch(kept -> isSame(kept, each))
                                                 && harm(conditions(mask, each)) > 1)) {
-                    found.add(difference(Kind.GAINED, mask, "also", finds(key, List.of(value))));
+                    found.add(
+                            difference(
+                                    Kind.GAINED, mask, "also", finds(mask, key, List.of(value))));
                 }
             }
         }
         return found.stream();
     }
 
-    private int added(ComponentRef processor, String key) {
-        return Optional.ofNullable(next.get(processor))
-                .map(each -> missing(each, key, old).size())
-                .orElse(0);
+    private static boolean isSame(Mask one, Mask other) {
+        return one.entry().equals(other.entry()) && one.arguments().equals(other.arguments());
     }
 
-    private int removed(ComponentRef processor, String key) {
+    private List<String> added(String processor, String key) {
+        return Optional.ofNullable(next.get(processor))
+                .map(each -> missing(each, key, old))
+                .orElse(List.of());
+    }
+
+    private boolean hasRemoved(String processor, String key) {
         return Optional.ofNullable(old.get(processor))
-                .map(each -> missing(each, key, next).size())
-                .orElse(0);
+                .filter(each -> !missing(each, key, next).isEmpty())
+                .isPresent();
+    }
+
+    private static String fact(String key, List<String> from, List<String> to) {
+        return key + Json.write(Value.ofTexts(from)) + Json.write(Value.ofTexts(to));
     }
 
     /** The differences in all but what the two steps find. */
     private List<Difference> conditions(Mask before, Mask after) {
         List<Difference> found = new ArrayList<>();
-        int newer = Integer.compare(after.use().version(), before.use().version());
-        if (newer != 0) {
-            found.add(
-                    difference(
-                            newer > 0 ? Kind.GAINED : Kind.LOST,
-                            before,
-                            newer > 0 ? "moves on" : "goes back",
-                            "from %s to %s".formatted(before.use(), after.use())));
-        }
+
         var keys = new TreeSet<>(before.arguments().keySet());
         keys.addAll(after.arguments().keySet());
         for (String key : keys) {
             if (!values(before, key).equals(values(after, key))) {
-                condition(key, before, after).ifPresent(found::add);
+                String fact = fact(key, values(before, key), values(after, key));
+                condition(key, before, after)
+                        .map(each -> each.about(Stream.of(fact)))
+                        .ifPresent(found::add);
             }
         }
         return found;
@@ -194,7 +208,7 @@ record MaskComparison(
         };
     }
 
-    /** A value that only one of two versions has is part of the difference between them. */
+    /** A value that only one of two versions has is a default, and no difference. */
     private static Optional<Difference> other(String key, Mask before, Mask after) {
         Value was = argument(before, key);
         Value is = argument(after, key);
@@ -221,16 +235,16 @@ record MaskComparison(
                 .orElse(0);
     }
 
-    private static List<String> missing(Mask mask, String key, Map<ComponentRef, Mask> others) {
+    private static List<String> missing(Mask mask, String key, Map<String, Mask> others) {
         return values(mask, key).stream()
                 .filter(value -> finders(mask, key, value, others).findAny().isEmpty())
                 .toList();
     }
 
     private static Stream<Mask> finders(
-            Mask like, String key, String value, Map<ComponentRef, Mask> masks) {
+            Mask like, String key, String value, Map<String, Mask> masks) {
         return masks.values().stream()
-                .filter(each -> each.use().entry().equals(like.use().entry()))
+                .filter(each -> each.entry().equals(like.entry()))
                 .filter(each -> values(each, key).contains(value));
     }
 
@@ -258,7 +272,7 @@ record MaskComparison(
                 .toList();
     }
 
-    private static String finds(String key, List<String> values) {
+    private static String finds(Mask mask, String key, List<String> values) {
         int others = values.size() - MAX_NAMED;
         String names =
                 String.join(", ", values.stream().limit(MAX_NAMED).toList())
@@ -269,9 +283,10 @@ record MaskComparison(
         if (role(key) == Role.KINDS) {
             return "finds " + names;
         }
-        return names.equals(".")
-                ? "masks the body"
-                : (values.size() == 1 ? "masks the field " : "masks the fields ") + names;
+        return (mask.entry().equals(MaskSteps.DELETE_FIELD) ? "deletes " : "masks ")
+                + (names.equals(".")
+                        ? "the body"
+                        : (values.size() == 1 ? "the field " : "the fields ") + names);
     }
 
     private static String patterns(int count) {
@@ -279,6 +294,6 @@ record MaskComparison(
     }
 
     private static Difference difference(Kind kind, Mask mask, String verb, String object) {
-        return new Difference(kind, String.join(" ", mask.name(), verb, object));
+        return new Difference(kind, String.join(" ", mask.name(), verb, object), List.of());
     }
 }
