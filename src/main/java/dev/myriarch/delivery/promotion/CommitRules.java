@@ -115,7 +115,8 @@ public final class CommitRules {
 
     /**
      * With the settings of the active revision. Pending changes wait for an added upstream fleet
-     * too.
+     * too. Those that wait for a renamed one need an operator, because the rename ends its
+     * analysis.
      *
      * @param earlierNames by upstream fleet, its name in the promotion; none for an added one
      */
@@ -140,7 +141,12 @@ public final class CommitRules {
                     next = waitingFor(upstream, step.own(), next);
                 }
             }
-            steps.add(next);
+            boolean isRenamed =
+                    step.isPending()
+                            && next.waitsFor().stream()
+                                    .anyMatch(name ->
+                                            !earlierNames.getOrDefault(name, name).equals(name));
+            steps.add(isRenamed ? next.heldByRename() : next);
         }
         return promotion
                 .of(fleet, after)

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * One pass over the steps of a promotion, which finds what blocks each. The decision and the stages
@@ -33,15 +34,25 @@ public final class PromotionPass {
             requirements.put(upstream, new Requirements(promotion, upstream, own));
             blockers.put(upstream, new UpstreamBlockers(promotion, upstream));
         }
+        Map<String, Wait> renames = new TreeMap<>();
         for (int index = 0; index < promotion.steps().size(); index++) {
             PromotionStep step = promotion.steps().get(index);
             boolean counts = step.isPending() && step.progress().skip().isEmpty();
             boolean isReplaced = step.progress().isReplaced();
+            if (counts && step.progress().isHeldByRename()) {
+                step.waitsFor()
+                        .forEach(name ->
+                                renames.putIfAbsent(name, Wait.afterRename(name, step.revision())));
+            }
             List<Wait> waits = new ArrayList<>();
             for (var each : blockers.entrySet()) {
                 each.getValue()
                         .moveTo(index, counts ? requirements(each.getKey(), index) : List.of());
-                each.getValue().blocker().ifPresent(waits::add);
+                Stream.concat(
+                                Stream.ofNullable(renames.get(each.getKey())),
+                                each.getValue().blocker().stream())
+                        .max(Wait.SEVERITY)
+                        .ifPresent(waits::add);
                 isReplaced |= each.getValue().isReplaced();
             }
             HotfixRules.hold(promotion, index).ifPresent(waits::add);

@@ -47,22 +47,29 @@ public record PromotionStep(
      * @param promotedAt also empty for a revision from before the fleet had upstream fleets
      * @param isReplaced a later commit has undone a change that it contains
      * @param hasFailed it contains a change that failed or was reverted in the fleet itself
+     * @param isHeldByRename an upstream fleet was renamed while it waited
      */
     public record Progress(
             Status status,
             Optional<Instant> promotedAt,
             boolean isReplaced,
             boolean hasFailed,
+            boolean isHeldByRename,
             Optional<Skip> skip) {
         static final Progress NEW =
-                new Progress(Status.PENDING, Optional.empty(), false, false, Optional.empty());
+                new Progress(
+                        Status.PENDING, Optional.empty(), false, false, false, Optional.empty());
 
         private Progress with(Status next, Optional<Instant> at) {
-            return new Progress(next, at, isReplaced, hasFailed, skip);
+            return new Progress(next, at, isReplaced, hasFailed, isHeldByRename, skip);
         }
 
         private Progress with(boolean replaced, boolean failed, Optional<Skip> skipped) {
-            return new Progress(status, promotedAt, replaced, failed, skipped);
+            return new Progress(status, promotedAt, replaced, failed, isHeldByRename, skipped);
+        }
+
+        private Progress heldByRename() {
+            return new Progress(status, promotedAt, isReplaced, hasFailed, true, skip);
         }
     }
 
@@ -137,6 +144,10 @@ public record PromotionStep(
 
     PromotionStep failed(boolean hasFailed) {
         return with(progress.with(progress.isReplaced(), hasFailed, progress.skip()));
+    }
+
+    PromotionStep heldByRename() {
+        return with(progress.heldByRename());
     }
 
     PromotionStep skipped(Skip skip) {

@@ -142,6 +142,15 @@ public record Stage(
             this(upstream, reason, revision, detail, until, List.of(), List.of(), Qualifier.NONE);
         }
 
+        static Wait afterRename(String upstream, String revision) {
+            return new Wait(upstream, Reason.IDLE, revision, "", Optional.empty())
+                    .qualified(Qualifier.UNCONFIRMABLE, Proof.ENDED_BY_RENAME.outlook());
+        }
+
+        private boolean isAfterRename() {
+            return detail.equals(Proof.ENDED_BY_RENAME.outlook());
+        }
+
         public Wait qualified(Qualifier next, String nextDetail) {
             return new Wait(upstream, reason, revision, nextDetail, until, hosts, commands, next);
         }
@@ -158,6 +167,9 @@ public record Stage(
             if (qualifier == Qualifier.OTHER_VALUE) {
                 return "the change " + ofOtherValue();
             }
+            if (isAfterRename()) {
+                return "fleet %s was renamed while the change waited".formatted(upstream);
+            }
             // Replicas of 0.6.0 could read neither a new reason nor a new qualifier.
             return detail.equals(UpstreamBlockers.EDITED)
                     ? "the change was undone or edited in fleet " + upstream
@@ -165,6 +177,10 @@ public record Stage(
         }
 
         private String ofAnother() {
+            if (isAfterRename()) {
+                return "which is held, because fleet %s was renamed while it waited"
+                        .formatted(upstream);
+            }
             return qualifier == Qualifier.OTHER_VALUE
                     ? "which " + ofOtherValue()
                     : reason.ofAnother.formatted(upstream);

@@ -58,7 +58,7 @@ final class RebalanceCapabilityTest {
     private static Promotion after(String upstream, PromotionStep.Status status) {
         var progress =
                 new PromotionStep.Progress(
-                        status, Optional.empty(), false, false, Optional.empty());
+                        status, Optional.empty(), false, false, false, Optional.empty());
         PromotedRevision source = PromotedRevision.none("production", "otelcol-contrib");
         var step =
                 new PromotionStep(

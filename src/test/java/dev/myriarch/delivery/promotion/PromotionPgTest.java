@@ -615,7 +615,7 @@ final class PromotionPgTest {
     }
 
     @Test
-    void renamingBothFleetsKeepsTheWaitAndItsProgress() {
+    void renamingBothFleetsHoldsTheCommitThatWaits() {
         lab.start();
         lab.commit("b");
         lab.runFor(2);
@@ -628,8 +628,10 @@ final class PromotionPgTest {
         assertThat(Stream.of(2, 3).map(lab::offered)).containsOnly("a a a");
 
         lab.runFor(1);
-        assertThat(Stream.of(2, 3).map(lab::offered)).containsOnly("b a a");
+        assertThat(Stream.of(2, 3).map(lab::offered)).containsOnly("a a a");
         assertThat(lab.database.promotionStore().all()).containsOnlyKeys("production-2");
+        assertThat(lab.database.promotionStore().find("production-2").orElseThrow().stages())
+                .anyMatch(each -> each.sentence().contains("fleet staging-2 was renamed"));
     }
 
     @Test

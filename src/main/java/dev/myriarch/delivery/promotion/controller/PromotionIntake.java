@@ -29,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -255,17 +256,41 @@ record PromotionIntake(
                 .anyMatch(step -> step.waitsFor().contains(upstream));
     }
 
+    /**
+     * An upstream fleet is known by its selector first, because another fleet can take its name in
+     * the same sync.
+     */
     private Map<String, String> earlierNames(Promotion promotion, Fleet.After after) {
         Map<String, String> names = new HashMap<>();
         for (String upstream : after.fleets()) {
-            Stream.concat(
+            Stream.of(
+                            withSameSelector(promotion, upstream),
                             Stream.of(upstream),
                             history.of(upstream).entries().reversed().stream()
                                     .map(FleetRevisions.Entry::declaredAs))
+                    .flatMap(each -> each)
                     .filter(promotion.after().fleets()::contains)
                     .findFirst()
                     .ifPresent(earlier -> names.put(upstream, earlier));
         }
         return names;
+    }
+
+    /** The upstream fleet of the last step that had the selector of this one, and has lost it. */
+    private Stream<String> withSameSelector(Promotion promotion, String upstream) {
+        String last = promotion.steps().getLast().revision();
+        Predicate<Fleet> hasSelector =
+                fleet ->
+                        fleet.match()
+                                .selector()
+                                .equals(active().fleet(upstream).orElseThrow().match().selector());
+        return promotion.after().fleets().stream()
+                .filter(_ -> !last.equals(active().revision()))
+                .filter(name -> active().fleet(name).filter(hasSelector).isEmpty())
+                .filter(name ->
+                        history.source(last, name)
+                                .map(FleetSource::fleet)
+                                .filter(hasSelector)
+                                .isPresent());
     }
 }

@@ -120,6 +120,9 @@ final class PromotionCodec {
         if (progress.hasFailed()) {
             entries.put("failed", Value.of(true));
         }
+        if (progress.isHeldByRename()) {
+            entries.put("renamed", Value.of(true));
+        }
         progress.promotedAt().ifPresent(at -> entries.put("promotedAt", text(at)));
         progress.skip().ifPresent(skip -> entries.put("skip", StageCodec.write(skip)));
         return new Value.Mapping(entries);
@@ -145,6 +148,7 @@ final class PromotionCodec {
                         stored.optionalText("promotedAt").map(Instant::parse),
                         stored.flag("replaced"),
                         stored.entries().containsKey("failed"),
+                        stored.has("renamed"),
                         stored.optionalObject("skip").map(StageCodec::skip)));
     }
 
