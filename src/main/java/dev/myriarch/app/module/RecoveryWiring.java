@@ -98,11 +98,12 @@ final class RecoveryWiring {
         var planner =
                 new ActionPlanner(
                         context, commits.history(), HistoryWiring.labels(core), readOnly::isOn);
+        var withdrawals = new WithdrawnPromotions(PromotionWiring.store(core));
         this.repairs = new RepairedUndos(new PinPlanner(planner));
         this.reconciler =
                 new RevisionReconciler(
                         context,
-                        new WithdrawnPromotions(PromotionWiring.store(core))::include,
+                        withdrawals::include,
                         repairs::include,
                         endedPins(core)::neededBy,
                         core.repository().assignment()::reassign);
@@ -127,7 +128,9 @@ final class RecoveryWiring {
                         commits.history(),
                         (id, request) -> runner.act(id, request, ActionPrecondition.NONE));
         handlers.putAll(promotions.handlers());
-        handlers.putAll(new FleetActionHandlers(snapshot, planner, bodies, renderings).handlers());
+        handlers.putAll(
+                new FleetActionHandlers(snapshot, planner, withdrawals, bodies, renderings)
+                        .handlers());
         handlers.putAll(
                 new CommitActionHandlers(
                                 snapshot,

@@ -184,8 +184,9 @@ public final class FleetCommand {
                 server -> server.get(ActionPlanView.GET_FLEET_UNPIN_PLAN, path);
         if (dryRun) {
             try (RestClient server = options.connect(cli)) {
-                options.printPlan(cli, plan.apply(server), ActionPlanView::new, ActionPlanText::of);
-                return 0;
+                ActionPlanView shown = plan.apply(server);
+                options.printPlan(cli, shown, ActionPlanView::new, ActionPlanText::of);
+                return shown.refusal().isEmpty() ? 0 : CommandException.NEGATIVE;
             }
         }
         return options.run(
@@ -193,14 +194,13 @@ public final class FleetCommand {
                 server -> {
                     Map<String, Value> body = reason.body();
                     ActionPlanView shown = PlanRequests.show(cli, () -> plan.apply(server));
+                    PlanRequests.requireAccepted(shown.refusal());
                     confirmation.ask(
                             cli,
                             "Unpin fleet "
                                     + OutputText.plain(fleet)
                                     + ActionPlanText.despiteLostMasking(List.of(shown)));
-                    if (!confirmation.isSkipped()) {
-                        body.putAll(PlanRequests.id(shown.planId()));
-                    }
+                    body.putAll(PlanRequests.id(shown.planId()));
                     return server.post(FleetActionResultView.UNPIN_FLEET, path, body);
                 },
                 RevertFormatter::result);

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.recovery.api;
 
 import dev.myriarch.delivery.history.UndoReason;
 import dev.myriarch.delivery.preview.RenderLimiter;
+import dev.myriarch.delivery.promotion.controller.WithdrawnPromotions;
 import dev.myriarch.delivery.recovery.EarlierRevision;
 import dev.myriarch.delivery.recovery.FleetContext;
 import dev.myriarch.delivery.recovery.FleetRestarts;
@@ -13,6 +14,8 @@ import dev.myriarch.delivery.recovery.plan.PinPlanner;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
+import dev.myriarch.lib.base.ErrorCode;
+import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.lib.base.Value;
@@ -51,6 +54,7 @@ public final class FleetActionHandlers {
     private final FleetContext context;
     private final FleetReverts reverts;
     private final PinPlanner planner;
+    private final WithdrawnPromotions withdrawals;
     private final RevertBodies bodies;
     private final RenderLimiter renderings;
     private final BooleanSupplier readOnly;
@@ -58,12 +62,14 @@ public final class FleetActionHandlers {
     public FleetActionHandlers(
             ActiveSnapshot snapshot,
             ActionPlanner planner,
+            WithdrawnPromotions withdrawals,
             RevertBodies bodies,
             RenderLimiter renderings) {
         this.snapshot = snapshot;
         this.context = planner.context();
         this.reverts = new FleetReverts(context);
         this.planner = new PinPlanner(planner);
+        this.withdrawals = withdrawals;
         this.bodies = bodies;
         this.renderings = renderings;
         this.readOnly = planner.readOnly();
@@ -165,8 +171,18 @@ public final class FleetActionHandlers {
     }
 
     private ApiResponse showUnpinPlan(ApiRequest request) {
-        ActionPlan plan = renderings.take(unpinPlan(RequestedFleet.of(snapshot, request)));
-        return ApiResponse.json(bodies.actions().plan(plan, plan.id(), "").toValue());
+        RequestedFleet found = RequestedFleet.of(snapshot, request);
+        ActionPlan plan = renderings.take(unpinPlan(found));
+        return ApiResponse.json(
+                bodies.actions().plan(plan, plan.id(), unpinRefusal(found).orElse("")).toValue());
+    }
+
+    private Optional<String> unpinRefusal(RequestedFleet found) {
+        return withdrawals
+                .causeAfterUnpin(context.revisions().before(found.active()), found.name())
+                .map(upstream ->
+                        "fleet %s has an open failure, so fleet %s would get an earlier revision than its promoted one; fix or accept that failure first"
+                                .formatted(upstream, found.name()));
     }
 
     private Function<BooleanSupplier, ActionPlan> unpinPlan(RequestedFleet found) {
@@ -181,6 +197,10 @@ public final class FleetActionHandlers {
                         request.body().length == 0 ? Value.emptyMapping() : request.json());
         RequestedFleet found = RequestedFleet.of(snapshot, request);
         ActionPlan plan = renderings.takeOrExpire(unpinPlan(found));
+        Optional<String> refusal = unpinRefusal(found);
+        if (refusal.isPresent()) {
+            throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, refusal.get());
+        }
         ActionChecks.requireShown(body.planId().orElse(""), plan.id());
         Pin pin = reverts.unpin(found.name(), caller.reference(), body.reason().orElse("").strip());
         return result(
