@@ -19,6 +19,7 @@ import dev.myriarch.platform.audit.AuditEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -159,7 +160,13 @@ public final class FleetReverts {
     }
 
     /**
+     * The revert of one fleet.
+     *
      * @param id of the pin and of its rollout
+     */
+    public record Planned(UUID id, String fleet, RevertPlan plan) {}
+
+    /**
      * @throws MyriarchException when the plan has a refusal, or the fleet's revision or pin has
      *     changed since
      */
@@ -168,70 +175,91 @@ public final class FleetReverts {
         if (plan.refusal().isPresent()) {
             throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, plan.refusal().get());
         }
+        return revertAll(active, List.of(new Planned(id, fleet, plan)), request).stream()
+                .findFirst()
+                .orElseThrow(FleetReverts::outdatedPlan);
+    }
+
+    /**
+     * Stores the pins and their audit entries in one transaction, so a crash leaves all or none.
+     *
+     * @param reverts without a refusal
+     * @return no pin for a fleet whose revision or pin has changed since its plan
+     */
+    public List<Pin> revertAll(Snapshot active, List<Planned> reverts, Pin.Request request) {
+        RevisionStore store = context.revisions().store();
         // The leader also writes the fleet's revisions, most often just after a rollout has
         // stopped.
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            RevisionStore.State read = context.revisions().store().read();
-            if (!read.of(fleet).pin().filter(Pin::holds).map(Pin::id).equals(plan.pin())) {
-                // The write would replace another operator's revert or unpin.
-                break;
-            }
-            Optional<Pin> pin = storePin(read, id, active, fleet, plan, request);
-            if (pin.isPresent()) {
-                context.announce(fleet);
-                return pin.get();
+            RevisionStore.State read = store.read();
+            Set<String> kept = store.keptRevisions();
+            List<FleetRevisions> next =
+                    reverts.stream()
+                            .filter(each -> isCurrent(each, read, kept, active))
+                            .map(each -> pinned(read.of(each.fleet()), each, active, request))
+                            .toList();
+            List<Pin> pins = next.stream().map(each -> each.pin().orElseThrow()).toList();
+            List<AuditEvent> records = pins.stream().map(pin -> audited(pin, active)).toList();
+            if (next.isEmpty() || store.write(read, next, records, request.at())) {
+                pins.forEach(pin -> context.announce(pin.fleet()));
+                return pins;
             }
         }
-        throw new MyriarchException(
+        return List.of();
+    }
+
+    /** The error for a fleet that {@link #revertAll} has left out. */
+    public static MyriarchException outdatedPlan() {
+        return new MyriarchException(
                 ErrorCode.CONFLICT,
                 "the revisions of the fleet have changed meanwhile; check the diff and try again");
     }
 
-    /** Empty when the plan is outdated, or the compare-and-set has failed. */
-    private Optional<Pin> storePin(
-            RevisionStore.State read,
-            UUID id,
-            Snapshot active,
-            String fleet,
-            RevertPlan plan,
-            Pin.Request request) {
-        RevisionStore store = context.revisions().store();
-        String to = plan.to().orElseThrow();
-        String from = active.revisionOf(fleet);
-        FleetRevisions own = read.of(fleet);
+    private static boolean isCurrent(
+            Planned revert, RevisionStore.State read, Set<String> kept, Snapshot active) {
+        Optional<UUID> pin = read.of(revert.fleet()).pin().filter(Pin::holds).map(Pin::id);
+        // With another pin, the write would replace another operator's revert or unpin.
+        return pin.equals(revert.plan().pin())
+                && read.revision().equals(active.revision())
+                && !active.revisionOf(revert.fleet()).isEmpty()
+                && kept.contains(revert.plan().to().orElseThrow());
+    }
+
+    private static FleetRevisions pinned(
+            FleetRevisions own, Planned revert, Snapshot active, Pin.Request request) {
+        String to = revert.plan().to().orElseThrow();
+        String from = active.revisionOf(own.fleet());
         Pin pin =
                 new Pin(
-                        id,
-                        fleet,
+                        revert.id(),
+                        own.fleet(),
                         Pin.State.REQUESTED,
                         to,
                         own.nameIn(to),
-                        own.undoneBy(to, from, plan.gitRange(), request.at()),
+                        own.undoneBy(to, from, revert.plan().gitRange(), request.at()),
                         request);
+        FleetRevisions next = own.reverted(pin.id(), to, request.at()).withPin(Optional.of(pin));
+        // After a suspended pin, the new one withholds both the original change and its fix.
+        return own.pin().filter(Pin::isSuspended).isPresent()
+                ? next.withholding(from, own.fleet(), request.at())
+                : next;
+    }
+
+    private static AuditEvent audited(Pin pin, Snapshot active) {
+        Pin.Request request = pin.request();
         Value.Mapping details =
                 new Value.Mapping(
                         Map.of(
                                 "to",
                                 Value.of(pin.revision()),
                                 "from",
-                                Value.of(from),
+                                Value.of(active.revisionOf(pin.fleet())),
                                 "expedited",
                                 Value.of(request.expedited()),
                                 "reason",
                                 Value.of(request.reason())));
-        FleetRevisions next = own.reverted(id, to, request.at()).withPin(Optional.of(pin));
-        if (own.pin().filter(Pin::isSuspended).isPresent()) {
-            // The new pin withholds both the original change and its fix.
-            next = next.withholding(from, fleet, request.at());
-        }
-        AuditEvent record =
-                AuditAction.REVERT_FLEET.event(request.at(), request.by(), fleet, true, details);
-        boolean isStored =
-                read.revision().equals(active.revision())
-                        && !from.isEmpty()
-                        && store.keptRevisions().contains(to)
-                        && store.write(read, List.of(next), List.of(record), request.at());
-        return isStored ? Optional.of(pin) : Optional.empty();
+        return AuditAction.REVERT_FLEET.event(
+                request.at(), request.by(), pin.fleet(), true, details);
     }
 
     /**

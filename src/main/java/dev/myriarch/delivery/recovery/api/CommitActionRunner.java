@@ -23,9 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
- * Carries out the plan of an action on a commit. An error in one fleet does not stop the others.
+ * Carries out the plan of an action on a commit. A rejection in one fleet does not stop the others.
  * Thread-safe.
  */
 public record CommitActionRunner(
@@ -41,29 +42,17 @@ public record CommitActionRunner(
         Map<String, CommitFleetResultDto> results = new TreeMap<>();
         Map<Pin, ActionPlan> pins = new LinkedHashMap<>();
         List<MyriarchException> errors = new ArrayList<>();
+        Map<String, Pin> stored = pin(plan, by, reason, isExpedited);
         for (FleetAction.Change change : plan.changes()) {
             String fleet = change.fleet();
             Instant now = context.clock().instant();
             try {
                 switch (change) {
-                    case FleetAction.Revert revert -> {
-                        Pin.Request wanted =
-                                UndoReason.ofUndo(
-                                        request.commit().commit().sha(),
-                                        by.reference(),
-                                        reason,
-                                        isExpedited,
-                                        now);
-                        pins.put(
-                                new FleetReverts(context)
-                                        .revert(
-                                                UuidV7.create(now),
-                                                request.active(),
-                                                fleet,
-                                                revert.revert(),
-                                                wanted),
-                                revert.plan());
-                    }
+                    case FleetAction.Revert revert ->
+                            pins.put(
+                                    Optional.ofNullable(stored.get(fleet))
+                                            .orElseThrow(FleetReverts::outdatedPlan),
+                                    revert.plan());
                     case FleetAction.Accept accept -> {
                         acceptance.accept(request.active(), request.commit(), accept, by, reason);
                         results.put(fleet, result(fleet, true, accept.summary()));
@@ -96,6 +85,32 @@ public record CommitActionRunner(
         }
         awaitReverts(request.active(), pins).forEach(each -> results.put(each.fleet(), each));
         return List.copyOf(results.values());
+    }
+
+    /** Stores the pins of an undo, and returns them by fleet. */
+    private Map<String, Pin> pin(CommitPlan plan, Person by, String reason, boolean isExpedited) {
+        Instant now = context.clock().instant();
+        List<FleetReverts.Planned> reverts = new ArrayList<>();
+        for (FleetAction.Change change : plan.changes()) {
+            if (change instanceof FleetAction.Revert revert) {
+                reverts.add(
+                        new FleetReverts.Planned(
+                                UuidV7.create(now), revert.fleet(), revert.revert()));
+            }
+        }
+        if (reverts.isEmpty()) {
+            return Map.of();
+        }
+        Pin.Request wanted =
+                UndoReason.ofUndo(
+                        plan.request().commit().commit().sha(),
+                        by.reference(),
+                        reason,
+                        isExpedited,
+                        now);
+        return new FleetReverts(context)
+                .revertAll(plan.request().active(), reverts, wanted).stream()
+                        .collect(Collectors.toMap(Pin::fleet, pin -> pin));
     }
 
     private List<CommitFleetResultDto> awaitReverts(Snapshot active, Map<Pin, ActionPlan> pins) {
