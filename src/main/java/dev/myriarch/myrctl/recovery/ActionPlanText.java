@@ -27,12 +27,11 @@ public final class ActionPlanText {
         return diffs(plan) + commits(plan) + warnings(plan.warnings()) + line(plan.summary());
     }
 
-    /** The plan of an action on a commit, without its summary. An equal diff is printed once. */
-    static String ofCommit(CommitActionPlanView plan) {
+    /** The diffs of an action on a commit. An equal diff is printed once. */
+    static String diffs(CommitActionPlanView plan) {
         StringBuilder out = new StringBuilder();
-        List<CommitFleetPlanView> fleets = plan.fleets();
         Map<List<String>, String> printed = new HashMap<>();
-        for (CommitFleetPlanView fleet : fleets) {
+        for (CommitFleetPlanView fleet : plan.fleets()) {
             List<RolloutChangeView> changes = fleet.plan().changes();
             List<String> diffs = changes.stream().map(RolloutChangeView::diff).toList();
             if (!diffs.isEmpty()) {
@@ -47,30 +46,40 @@ public final class ActionPlanText {
                                         : ": the same diff as " + first + "\n");
             }
         }
-        fleets.forEach(each -> out.append(line(each.summary())).append(details(each).indent(2)));
+        return out.toString();
+    }
+
+    /** What an action on a commit does in each fleet. */
+    static String fleets(CommitActionPlanView plan) {
+        StringBuilder out = new StringBuilder();
+        plan.fleets()
+                .forEach(each -> out.append(line(each.summary())).append(details(each).indent(2)));
         if (plan.otherFleets() > 0) {
             out.append(
                     "not in this plan: %s of the commit\n"
                             .formatted(Plural.of(plan.otherFleets(), "other fleet")));
         }
-        return out + gitRevert(plan);
+        return out.toString();
     }
 
     /** What an operator reads before an undo: the masking that it loses, and how to lose less. */
     static String beforeUndo(CommitActionPlanView plan) {
-        String sha = plain(plan.commit().sha());
-        boolean takesOthers =
-                fleetPlans(plan).stream()
-                        .flatMap(each -> each.loses().stream())
-                        .anyMatch(each -> !plain(each.sha()).equals(sha));
-        List<String> git = CommitLines.revert(plan.gitRevert());
         return lostMasking(fleetPlans(plan)).stream()
                         .map(each -> "! data may be exported unmasked: " + each + "\n")
                         .collect(Collectors.joining())
-                + (takesOthers && !git.isEmpty()
+                + (offersGitFirst(plan)
                         ? "this undoes other commits too; to keep them, use Git instead:\n"
-                                + String.join("\n", git).indent(2)
+                                + String.join("\n", CommitLines.revert(plan.gitRevert())).indent(2)
                         : "");
+    }
+
+    /** Whether {@link #beforeUndo} has the {@code git revert}. */
+    static boolean offersGitFirst(CommitActionPlanView plan) {
+        String sha = plain(plan.commit().sha());
+        return !CommitLines.revert(plan.gitRevert()).isEmpty()
+                && fleetPlans(plan).stream()
+                        .flatMap(each -> each.loses().stream())
+                        .anyMatch(each -> !plain(each.sha()).equals(sha));
     }
 
     static List<ActionPlanView> fleetPlans(CommitActionPlanView plan) {

@@ -100,12 +100,10 @@ public final class CommitActionOptions {
             return new Outcome(plan, summary + "\n" + ActionPlanText.gitRevert(plan), false);
         }
         boolean lacksConsent = plan.needsConsent() && !action.has("allowUnmasked");
-        boolean isUndo = action.operation() == Operation.UNDO_COMMIT;
-        String steps = PlanSteps.first(plan, CommitActionPlanView::new, ActionPlanText::ofCommit);
         String text =
-                isUndo
-                        ? ActionPlanText.beforeUndo(plan) + steps + TermNotes.PIN
-                        : TermNotes.appendedTo(steps);
+                action.operation() == Operation.UNDO_COMMIT
+                        ? undoText(plan)
+                        : TermNotes.appendedTo(withDiffs(plan));
         if (isDryRun) {
             return new Outcome(
                     plan,
@@ -121,6 +119,23 @@ public final class CommitActionOptions {
                 cli, summary + ActionPlanText.despiteLostMasking(ActionPlanText.fleetPlans(plan)));
         body.putAll(PlanRequests.id(plan.planId()));
         return outcome(server.post(action.call(), Map.of("sha", sha), body));
+    }
+
+    private static String withDiffs(CommitActionPlanView plan) {
+        return PlanSteps.first(plan, CommitActionPlanView::new, ActionPlanText::diffs)
+                + ActionPlanText.fleets(plan);
+    }
+
+    /** During an incident, a long diff would push the warnings off the screen. */
+    private String undoText(CommitActionPlanView plan) {
+        String body =
+                isDryRun
+                        ? withDiffs(plan)
+                                + (ActionPlanText.offersGitFirst(plan)
+                                        ? ""
+                                        : ActionPlanText.gitRevert(plan))
+                        : ActionPlanText.fleets(plan) + "note: --dry-run shows the diff\n";
+        return ActionPlanText.beforeUndo(plan) + body + TermNotes.PIN;
     }
 
     private static Outcome outcome(CommitActionResultView result) {
