@@ -27,7 +27,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -230,36 +229,6 @@ final class CommitActionsPgTest {
     }
 
     @Test
-    void undoWarnsThatTheGitRevertMayRemoveMaskingOnlyIfTheCommitAddedSome() {
-        String warning = "if the change added masking";
-        String plain = run("push pay-staging.queue=v1; wait 3");
-        assertThat(myrctl(0, "commit undo %s --dry-run", plain))
-                .contains("git revert --no-edit")
-                .doesNotContain(warning);
-
-        String mask = run("push pay.mask=v-secrets; wait 3");
-        assertThat(myrctl(0, "commit undo %s --dry-run", mask)).contains(warning);
-        // The undo loses the later mask, and the git revert keeps it.
-        assertThat(myrctl(0, "commit undo %s --dry-run", plain))
-                .contains("may be exported unmasked", "git revert --no-edit " + plain)
-                .doesNotContain(warning);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"pay.queue=v1, false", "pay.mask=v-secrets, true"})
-    void statusWarnsThatTheGitRevertRemovesMaskingOnlyIfTheCommitAddedSome(
-            String edit, boolean warns) {
-        String commit = run("push %s; wait 3".formatted(edit));
-        myrctl(0, "commit undo %s --fleet pay-staging --reason test --yes", commit);
-        run("wait 2");
-
-        String status = myrctl(0, "status pay-staging");
-
-        assertThat(status).contains("git revert --no-edit " + commit);
-        assertThat(status.contains("if the change added masking")).as(status).isEqualTo(warns);
-    }
-
-    @Test
     void statusNamesTheMaskingThatAHeldPromotionKeepsFromTheFleet() {
         String lacks = "masking missing: logs: mask does not find";
         run("push pay.mask=v-emails; until pay.mask=v-emails; wait 3");
@@ -313,7 +282,7 @@ final class CommitActionsPgTest {
 
         assertThat(myrctl(0, "commit undo %s --reason test", bad))
                 .startsWith("! data may be exported unmasked: ")
-                .containsSubsequence("to keep them", "git revert --no-edit " + bad, "--- now")
+                .containsSubsequence("to keep them", "git revert --no-edit " + bad, "loses")
                 .containsPattern(
                         "although data may be exported unmasked \\(.*attributes/redact.*\\)\\? \\[y/N]");
     }
@@ -440,10 +409,9 @@ final class CommitActionsPgTest {
                 .contains("warning: no fleet is named \"shop\"");
     }
 
-    /** A later commit to the same file may conflict with the {@code git revert}. */
     @ParameterizedTest
-    @CsvSource({"pay-staging.batch, fix", "pay.batch, git_revert"})
-    void nextStepAfterAnUndoBeginsWithTheUndoneCommit(String laterKey, String kind) {
+    @ValueSource(strings = {"pay-staging.batch", "pay.batch"})
+    void nextStepAfterAnUndoBeginsWithTheUndoneCommit(String laterKey) {
         String bad = run("push pay-staging.queue=v1; wait 6");
         run("push %s=v2; wait 6".formatted(laterKey));
 
@@ -453,13 +421,9 @@ final class CommitActionsPgTest {
         NextStep.Answer first =
                 Views.read(world.leader()).next(FleetId.of("pay-staging")).answers().getFirst();
         assertThat(first.commit()).startsWith(bad);
-        assertThat(first.kind()).isEqualTo(kind);
+        assertThat(first.kind()).isEqualTo("git_revert");
         assertThat(myrctl(0, "status pay-staging"))
                 .contains("is undone in fleet pay-staging, which is still pinned\n  Commit: ")
-                .contains(
-                        kind.equals("fix")
-                                ? "by hand, keeping the later commits; if it added masking"
-                                : "git revert")
                 .doesNotContain("only \"" + laterKey, "after its promotion");
     }
 

@@ -90,6 +90,11 @@ final class GitBranch implements AutoCloseable {
         }
     }
 
+    /** Replaces the latest commit, as {@code git commit --amend} does. The files stay. */
+    void reword(String subject) {
+        commit(commits.removeLast().tree(), "operator", subject);
+    }
+
     void push() {
         if (!isPushed() && head().tree().isValid()) {
             applied.add(head());

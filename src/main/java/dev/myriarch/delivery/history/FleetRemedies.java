@@ -39,7 +39,7 @@ final class FleetRemedies implements FleetFacts.Remedies {
     private final AssignmentHistory withPromotions;
 
     private final Function<Set<String>, CommitLog> logs;
-    private final RevertedMasking masking;
+
     private final Predicate<String> isAcceptedAsHotfix;
     private final Predicate<String> carriesOtherFailure;
     private final Map<List<String>, HistoryAction> undos = new HashMap<>();
@@ -49,14 +49,13 @@ final class FleetRemedies implements FleetFacts.Remedies {
             AssignmentHistory assignments,
             AssignmentHistory withPromotions,
             Function<Set<String>, CommitLog> logs,
-            RevertedMasking masking,
             Predicate<String> isAcceptedAsHotfix,
             Predicate<String> carriesOtherFailure) {
         this.history = history;
         this.assignments = assignments;
         this.withPromotions = withPromotions;
         this.logs = logs;
-        this.masking = masking;
+
         this.isAcceptedAsHotfix = isAcceptedAsHotfix;
         this.carriesOtherFailure = carriesOtherFailure;
     }
@@ -73,15 +72,14 @@ final class FleetRemedies implements FleetFacts.Remedies {
                             .restoresFailure(revert)) {
                         return edit(
                                 titles(revert.commits())
-                                        + ", except for what it fixes; git revert could restore a change that has failed or was undone"
-                                        + HistoryAction.KEEP_MASKING,
+                                        + ", except for what it fixes; git revert could restore a change that has failed or was undone",
                                 to);
                     }
-                    GitRevert checked = masking.checked(revert, assignments, from, to);
+
                     if (revert.command().isEmpty() || !revert.conflicts().isEmpty()) {
-                        return undoByEdit(history.fleet(), to, checked);
+                        return undoByEdit(history.fleet(), to, revert);
                     }
-                    return gitRevert(titles(revert.commits()), checked, to);
+                    return gitRevert(titles(revert.commits()), revert, to);
                 });
     }
 
@@ -110,19 +108,19 @@ final class FleetRemedies implements FleetFacts.Remedies {
      */
     static HistoryAction undoByEdit(String fleet, String revision, GitRevert revert) {
         List<FleetCommit> commits = revert.commits();
-        String change =
-                !commits.isEmpty() && commits.stream().allMatch(FleetCommit::hasTitle)
-                        ? titles(commits)
-                        : "what changed in fleet %s with revision %s"
-                                .formatted(fleet, ShortRevision.compact(revision));
-        String warning =
-                revert.conflicts().isEmpty()
-                        ? ""
-                        : "; git revert may conflict with later commits to the same files";
-        // Without a command, the commits' masking was not compared.
-        boolean mayHaveMasking = revert.command().isEmpty() || revert.mayRemoveMasking();
+        if (commits.isEmpty() || !commits.stream().allMatch(FleetCommit::hasTitle)) {
+            return edit(
+                    "what changed in fleet %s with revision %s"
+                            .formatted(fleet, ShortRevision.compact(revision)),
+                    revision);
+        }
+        // Without a command, a force push may have removed the hashes from Git.
         return edit(
-                change + warning + (mayHaveMasking ? HistoryAction.KEEP_MASKING : ""), revision);
+                revert.command().isEmpty()
+                        ? names(commits, FleetRemedies::subject)
+                        : titles(commits)
+                                + "; git revert may conflict with later edits of these lines",
+                revision);
     }
 
     private static HistoryAction edit(String change, String revision) {
@@ -137,17 +135,24 @@ final class FleetRemedies implements FleetFacts.Remedies {
     }
 
     private static String titles(List<FleetCommit> commits) {
-        return commits.stream()
-                        .limit(MAX_TITLES)
-                        .map(each ->
-                                each.subject().isEmpty()
-                                        ? ShortRevision.compact(each.sha())
-                                        : "\"%s\" (%s)"
-                                                .formatted(
-                                                        Ellipsis.inMiddle(
-                                                                each.subject(), MAX_SUBJECT),
-                                                        ShortRevision.compact(each.sha())))
-                        .collect(Collectors.joining(", "))
+        return names(
+                commits,
+                each ->
+                        each.subject().isEmpty()
+                                ? subject(each)
+                                : "%s (%s)"
+                                        .formatted(
+                                                subject(each), ShortRevision.compact(each.sha())));
+    }
+
+    private static String subject(FleetCommit commit) {
+        return commit.subject().isEmpty()
+                ? ShortRevision.compact(commit.sha())
+                : '"' + Ellipsis.inMiddle(commit.subject(), MAX_SUBJECT) + '"';
+    }
+
+    private static String names(List<FleetCommit> commits, Function<FleetCommit, String> name) {
+        return commits.stream().limit(MAX_TITLES).map(name).collect(Collectors.joining(", "))
                 + (commits.size() > MAX_TITLES
                         ? " and " + Plural.of(commits.size() - MAX_TITLES, "more commit")
                         : "");

@@ -30,10 +30,6 @@ public record HistoryAction(
         Optional<RolloutId> rollout) {
     public static final String REASON = " --reason REASON";
 
-    /** Follows the advice to undo a change by hand, which the server cannot check in advance. */
-    public static final String KEEP_MASKING =
-            "; if it added masking, correct that masking instead of removing it";
-
     public HistoryAction {
         fleets = List.copyOf(fleets);
     }

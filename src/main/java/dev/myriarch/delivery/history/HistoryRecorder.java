@@ -53,7 +53,7 @@ public final class HistoryRecorder {
 
     private final FleetObserver observer;
     private final Sources sources;
-    private final RevertedMasking masking;
+
     private final Consumer<String> changed;
     private final BiConsumer<String, RuntimeException> failed;
     private final InstantSource clock;
@@ -89,8 +89,6 @@ public final class HistoryRecorder {
             InstantSource clock) {
         this.observer = observer;
         this.sources = sources;
-        this.masking =
-                new RevertedMasking(new FleetRenderer(sources.agents(), sources.revisions()));
         this.changed = changed;
         this.failed = failed;
         this.clock = clock;
@@ -304,7 +302,6 @@ public final class HistoryRecorder {
                                     assignments,
                                     withPromotions,
                                     this::log,
-                                    masking,
                                     revision ->
                                             promotion
                                                     .filter(each ->

@@ -197,10 +197,8 @@ final class HistoryRulesTest {
                         List.of());
 
         assertThat(FleetRemedies.undoByEdit("f", "pay", revert).text())
-                .startsWith(
-                        "commit an edit that undoes \"Batch more\" (web); git revert may conflict")
-                .endsWith("correct that masking instead of removing it");
-        var withoutMasking =
+                .isEqualTo("commit an edit that undoes \"Batch more\"");
+        var conflicting =
                 new GitRevert(
                         Optional.of("git revert web"),
                         "",
@@ -208,8 +206,9 @@ final class HistoryRulesTest {
                         List.of("f"),
                         List.of(later),
                         List.of());
-        assertThat(FleetRemedies.undoByEdit("f", "pay", withoutMasking).text())
-                .doesNotContain("masking");
+        assertThat(FleetRemedies.undoByEdit("f", "pay", conflicting).text())
+                .startsWith(
+                        "commit an edit that undoes \"Batch more\" (web); git revert may conflict");
     }
 
     @Test

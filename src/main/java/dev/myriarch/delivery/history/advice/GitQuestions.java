@@ -176,9 +176,7 @@ final class GitQuestions {
 
     private static NextAnswer undoByEdit(Situation at, OwnCommit commit) {
         return at.plain(
-                Kind.FIX,
-                "undo the lines of %s by hand, keeping the later commits%s; commit and push%s"
-                        .formatted(commit.label(), HistoryAction.KEEP_MASKING, thenUnpin(at)));
+                Kind.FIX, "commit an edit that undoes " + commit.headline() + thenUnpin(at));
     }
 
     /**
@@ -303,7 +301,11 @@ final class GitQuestions {
     }
 
     private static NextAnswer fix(Situation at, List<OwnCommit> commits, String then) {
-        NextAnswer fix = at.plain(Kind.FIX, "commit a fix of " + Situation.names(commits) + then);
+        // Without the hashes, which a force push may have removed from Git.
+        NextAnswer fix =
+                at.plain(
+                        Kind.FIX,
+                        "commit a fix of " + Situation.names(commits, OwnCommit::headline) + then);
         return commits.stream().findFirst().map(fix::about).orElse(fix);
     }
 

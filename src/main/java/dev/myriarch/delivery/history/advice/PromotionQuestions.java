@@ -140,10 +140,7 @@ final class PromotionQuestions {
     private static NextStep ofUnconfirmable(Situation at) {
         List<NextAnswer> answers = new ArrayList<>();
         answers.add(
-                at.plain(
-                                Kind.FIX,
-                                "commit a fix, or undo the change in Git"
-                                        + HistoryAction.KEEP_MASKING)
+                at.plain(Kind.FIX, "commit a fix, or undo the change in Git")
                         .onlyIf("it does not"));
         skipWait(at, "it does").ifPresent(answers::add);
         return NextStep.ask(
@@ -215,8 +212,7 @@ final class PromotionQuestions {
                                 .onlyIf("you can correct the fault")
                         : at.plain(
                                         Kind.FIX,
-                                        "commit a fix for both fleets, or undo the bad commit in Git"
-                                                + HistoryAction.KEEP_MASKING)
+                                        "commit a fix for both fleets, or undo the bad commit in Git")
                                 .onlyIf("another commit is bad, or you can correct the fault");
         answers.add(suspects.stream().findFirst().map(fix::about).orElse(fix));
         hotfix(at)
@@ -235,7 +231,7 @@ final class PromotionQuestions {
      * it, but the commit can still be what keeps them failing.
      */
     private static NextStep ofUnexplainedFailure(Situation at, NextAnswer wait) {
-        String fix = "commit a fix, or undo the bad commit in Git" + HistoryAction.KEEP_MASKING;
+        String fix = "commit a fix, or undo the bad commit in Git";
         return NextStep.ask(
                 "why is fleet %s failing?".formatted(at.reason().cause().fleet()),
                 List.of(

@@ -13,6 +13,7 @@ import dev.myriarch.lib.base.output.ShellWords;
 import dev.myriarch.platform.domain.FleetScope;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -152,12 +153,13 @@ record Situation(
     }
 
     static String names(List<OwnCommit> commits) {
+        return names(commits, OwnCommit::title);
+    }
+
+    static String names(List<OwnCommit> commits, Function<OwnCommit, String> name) {
         return commits.isEmpty()
                 ? "the change"
-                : commits.stream()
-                                .limit(MAX_NAMED)
-                                .map(OwnCommit::title)
-                                .collect(Collectors.joining(" or "))
+                : commits.stream().limit(MAX_NAMED).map(name).collect(Collectors.joining(" or "))
                         + (commits.size() > MAX_NAMED ? " or an earlier commit" : "");
     }
 }

@@ -152,25 +152,7 @@ record CommitPlan(
                 .fleets(actions.stream().map(each -> body(each, plans)).toList())
                 .otherFleets(request.otherFleets())
                 .needsConsent(!lostRequired().isEmpty())
-                .gitRevert(
-                        git.map(each -> keepsMasking() ? each.withoutMaskingWarning() : each)
-                                .map(each -> CommitBodies.revert(each, request.caller().fleets())));
-    }
-
-    /** Whether the plan has compared every fleet that runs the commit, and found no risk. */
-    private boolean keepsMasking() {
-        return request.otherFleets() == 0
-                && !changes().isEmpty()
-                && actions.stream().allMatch(CommitPlan::keepsMasking);
-    }
-
-    private static boolean keepsMasking(FleetAction action) {
-        return action instanceof FleetAction.Skip skip
-                ? skip.reason() == FleetAction.Reason.NONE
-                : actionPlan(action)
-                        .filter(plan ->
-                                plan.target().diff().complete() && plan.lostMasks().isEmpty())
-                        .isPresent();
+                .gitRevert(git.map(each -> CommitBodies.revert(each, request.caller().fleets())));
     }
 
     private static CommitFleetPlanDto body(FleetAction action, ActionPlanBodies plans) {

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.recovery.commit;
 
-import dev.myriarch.delivery.history.RevertedMasking;
 import dev.myriarch.delivery.recovery.EarlierRevision;
 import dev.myriarch.delivery.recovery.FleetReverts;
 import dev.myriarch.delivery.recovery.RevertPlan;
@@ -11,8 +10,6 @@ import dev.myriarch.delivery.recovery.plan.PinPlanner;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
-import dev.myriarch.fleet.assignment.AssignmentHistory;
-import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.GitRevertGuard;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.CommitLog;
@@ -247,33 +244,6 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
                 new GitRevertGuard(
                         planner.context().revisions().store().read(), planner.history()::log);
         CommitLog log = planner.history().log(List.of(commit.revision()));
-        GitRevert revert = guard.checked(log.revert(commit.change(), commit.revision(), active));
-        return Optional.of(withCheckedMasking(revert, active, commit));
-    }
-
-    /** Compares the revisions before and with the commit in the first fleet that has run both. */
-    private GitRevert withCheckedMasking(GitRevert revert, Snapshot active, AppliedCommit commit) {
-        AssignmentHistory history = planner.context().revisions().before(active);
-        for (String fleet : revert.fleets()) {
-            List<FleetRevisions.Entry> entries = history.of(fleet).entries();
-            for (int index = 1; index < entries.size(); index++) {
-                String before = entries.get(index - 1).revision();
-                if (entries.get(index).revision().equals(commit.revision())
-                        && planner.commits(
-                                        active,
-                                        fleet,
-                                        ActionPlanner.CONFIG,
-                                        before,
-                                        commit.revision())
-                                .from(before)
-                                .to(commit.revision())
-                                .gains()
-                                .contains(commit.commit())) {
-                    return new RevertedMasking(planner.context().renderer())
-                            .checked(revert, history, before, commit.revision());
-                }
-            }
-        }
-        return revert;
+        return Optional.of(guard.checked(log.revert(commit.change(), commit.revision(), active)));
     }
 }

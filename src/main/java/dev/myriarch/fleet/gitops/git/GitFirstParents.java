@@ -2,13 +2,16 @@ package dev.myriarch.fleet.gitops.git;
 
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.model.CommitChange;
+import dev.myriarch.fleet.gitops.model.LineEdit;
 import dev.myriarch.lib.base.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.eclipse.jgit.lib.Constants;
@@ -28,10 +31,13 @@ final class GitFirstParents {
 
     private static final int MAX_PATH_BYTES = 1_000;
 
+    /** The files of one commit whose lines are compared. */
+    private static final int MAX_COMPARED_FILES = 20;
+
     private GitFirstParents() {}
 
     /** See {@link GitSource#commits}. */
-    static List<Commit> between(
+    static Optional<List<Commit>> between(
             Repository repository, GitTree tree, Optional<String> base, String revision)
             throws IOException {
         List<Commit> commits = new ArrayList<>();
@@ -52,11 +58,11 @@ final class GitFirstParents {
                     commits.add(GitTree.describe(commit));
                 }
                 if (base.isPresent() ? asBase.isPresent() : commit.getParentCount() == 0) {
-                    return commits.reversed();
+                    return Optional.of(commits.reversed());
                 }
             }
         }
-        return List.of();
+        return Optional.empty();
     }
 
     /** See {@link GitSource#diff}. Compares with the parent that {@link #between} follows. */
@@ -85,6 +91,7 @@ final class GitFirstParents {
     private static Optional<CommitChange.Diff> changedFiles(
             TreeWalk walk, GitTree tree, int mainline) throws IOException {
         Set<String> files = new HashSet<>();
+        Map<String, List<LineEdit>> edits = new HashMap<>();
         StringBuilder before = new StringBuilder();
         StringBuilder after = new StringBuilder();
         for (int count = 0; walk.next(); count++) {
@@ -96,6 +103,9 @@ final class GitFirstParents {
             } else {
                 String file = walk.getPathString();
                 files.add(file);
+                if (files.size() <= MAX_COMPARED_FILES) {
+                    GitLineEdits.of(walk).ifPresent(each -> edits.put(file, each));
+                }
                 before.append(file).append('\0').append(walk.getObjectId(0).name());
                 after.append(file).append('\0').append(walk.getObjectId(1).name());
             }
@@ -106,7 +116,8 @@ final class GitFirstParents {
                         files,
                         !files.stream().allMatch(tree::contains),
                         hash(before),
-                        hash(after)));
+                        hash(after),
+                        edits));
     }
 
     private static String hash(StringBuilder text) {

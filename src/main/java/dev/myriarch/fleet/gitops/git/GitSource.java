@@ -121,10 +121,10 @@ public final class GitSource implements RepositorySource, AutoCloseable {
     }
 
     @Override
-    public List<Commit> commits(Optional<String> base, String revision) {
+    public Optional<List<Commit>> commits(Optional<String> base, String revision) {
         try {
             BoundedRepository repository = clone.open();
-            List<Commit> commits =
+            Optional<List<Commit>> commits =
                     GitFirstParents.between(repository, tree(repository), base, revision);
             Optional<ObjectId> applied = base.filter(ObjectId::isId).map(ObjectId::fromString);
             if (applied.isEmpty() || repository.getObjectDatabase().has(applied.get())) {
@@ -133,12 +133,14 @@ public final class GitSource implements RepositorySource, AutoCloseable {
             // A new clone, as that of a new leader, lacks the applied revision.
             return deepen(
                             repository,
-                            commits.isEmpty() ? GitAuthors.MOST_COMMITS : commits.size() + 1)
+                            commits.filter(each -> !each.isEmpty())
+                                    .map(each -> each.size() + 1)
+                                    .orElse(GitAuthors.MOST_COMMITS))
                     ? GitFirstParents.between(repository, tree(repository), base, revision)
                     : commits;
         } catch (IOException e) {
             LOG.log(Level.WARNING, "cannot read the commits before {0}", revision);
-            return List.of();
+            return Optional.empty();
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.myriarch.fleet.gitops.model;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -9,7 +10,8 @@ import java.util.Set;
  * cannot be told apart, and a revision of a directory, are one change without subject and author.
  *
  * @param objects keys of the objects that it changes and of the fleets that it can affect
- * @param diff empty unless it is exactly one commit, which {@code git revert} can undo
+ * @param diff empty unless it is exactly one commit, which {@code git revert} can undo, or changes
+ *     no file below {@code gitops.path}
  * @param overwrittenIn the fleets in which later commits of the revision leave nothing of it
  */
 public record CommitChange(
@@ -28,6 +30,11 @@ public record CommitChange(
     /** Whether it is a single commit of which the author is known. */
     public boolean hasTitle() {
         return !author.isEmpty() || !subject.isEmpty();
+    }
+
+    /** Whether the server could not follow the branch from the earlier commits to this one. */
+    boolean mayBeForcePush() {
+        return !hasTitle() && diff.isEmpty();
     }
 
     /** Whether it can affect the fleet, and edits one of these blueprints. */
@@ -55,11 +62,25 @@ public record CommitChange(
      * @param leavesPath whether one of them is outside {@code gitops.path}
      * @param before hash of their names and contents before the commit
      * @param after the same after it
+     * @param edits by file, for those whose lines were compared
      */
     public record Diff(
-            int mainline, Set<String> files, boolean leavesPath, String before, String after) {
+            int mainline,
+            Set<String> files,
+            boolean leavesPath,
+            String before,
+            String after,
+            Map<String, List<LineEdit>> edits) {
+        /** Of commits that change nothing below {@code gitops.path}. */
+        public static final Diff NONE = new Diff(0, Set.of(), false, "", "", Map.of());
+
         public Diff {
             files = Set.copyOf(files);
+            edits = Map.copyOf(edits);
+        }
+
+        List<LineEdit> editsOf(String file) {
+            return edits.getOrDefault(file, List.of(LineEdit.WHOLE_FILE));
         }
 
         boolean undoes(Diff other) {

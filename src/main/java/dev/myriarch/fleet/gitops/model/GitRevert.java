@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * How to undo a fleet's change in Git. The texts name only fleets that the reader may see.
@@ -16,8 +15,9 @@ import java.util.stream.Stream;
  * @param summary what the command undoes, or why there is none
  * @param commits those of the change that Git has not undone yet, the newest first
  * @param fleets all that the command can change, by their current names, sorted
- * @param conflicts later commits that change the same files, or whose files are not known
- * @param otherEffects what else the command undoes, one sentence each
+ * @param conflicts later commits that change the same or adjacent lines, or whose lines are not
+ *     known
+ * @param sideEffects what else the command undoes, one sentence each
  */
 public record GitRevert(
         Optional<String> command,
@@ -25,41 +25,18 @@ public record GitRevert(
         List<FleetCommit> commits,
         List<String> fleets,
         List<FleetCommit> conflicts,
-        List<String> otherEffects,
-        boolean mayRemoveMasking) {
-    private static final String MAY_REMOVE_MASKING =
-            "if the change added masking, the revert removes it from every affected fleet";
-
+        List<String> sideEffects) {
     private static final int MAX_NAMED_CONFLICTS = 5;
 
     public GitRevert {
         commits = List.copyOf(commits);
         fleets = List.copyOf(fleets);
         conflicts = List.copyOf(conflicts);
-        otherEffects = List.copyOf(otherEffects);
-    }
-
-    public GitRevert(
-            Optional<String> command,
-            String summary,
-            List<FleetCommit> commits,
-            List<String> fleets,
-            List<FleetCommit> conflicts,
-            List<String> otherEffects) {
-        this(command, summary, commits, fleets, conflicts, otherEffects, false);
+        sideEffects = List.copyOf(sideEffects);
     }
 
     public static GitRevert withoutCommand(String reason, List<FleetCommit> commits) {
         return new GitRevert(Optional.empty(), reason, commits, List.of(), List.of(), List.of());
-    }
-
-    GitRevert withMaskingWarning() {
-        return new GitRevert(command, summary, commits, fleets, conflicts, otherEffects, true);
-    }
-
-    /** For a caller that has found no masking in the change. */
-    public GitRevert withoutMaskingWarning() {
-        return new GitRevert(command, summary, commits, fleets, conflicts, otherEffects);
     }
 
     /**
@@ -72,12 +49,6 @@ public record GitRevert(
                 && commits.stream()
                         .filter(FleetCommit::isNamedRevert)
                         .anyMatch(revert -> commits.stream().noneMatch(revert::isNamedRevertOf));
-    }
-
-    public List<String> sideEffects() {
-        return mayRemoveMasking
-                ? Stream.concat(otherEffects.stream(), Stream.of(MAY_REMOVE_MASKING)).toList()
-                : otherEffects;
     }
 
     /** One sentence, with every fleet that the command can change. */
@@ -98,7 +69,7 @@ public record GitRevert(
 
     /** What to know before running the command, one sentence each. */
     public List<String> warnings(FleetScope scope) {
-        List<String> warnings = new ArrayList<>(sideEffects());
+        List<String> warnings = new ArrayList<>(sideEffects);
         if (!conflicts.isEmpty()) {
             String named =
                     conflicts.stream()

@@ -1,14 +1,18 @@
 package dev.myriarch.fleet.gitops.model;
 
+import dev.myriarch.fleet.gitops.model.CommitChange.Diff;
 import dev.myriarch.fleet.gitops.model.CommitLog.Item;
 import dev.myriarch.fleet.gitops.model.FleetEffects.Part;
+import dev.myriarch.fleet.gitops.model.LineEdit.Lines;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -31,9 +35,8 @@ final class GitRevertPlanner {
         List<Item> own = standing.stream().filter(Item::isOwn).toList();
         List<FleetCommit> commits = own.stream().map(Item::commit).toList();
         List<FleetCommit> conflicts = conflicts(standing);
-        // A later change without a title may be a force push that has dropped the commits.
         if (!isComplete
-                || !conflicts.stream().allMatch(FleetCommit::hasTitle)
+                || all.stream().anyMatch(each -> each.change().mayBeForcePush())
                 || all.stream().noneMatch(Item::isOwn)
                 || own.stream().anyMatch(each -> each.change().diff().isEmpty())) {
             return GitRevert.withoutCommand(
@@ -63,10 +66,7 @@ final class GitRevertPlanner {
                 sideEffects(own, parts));
     }
 
-    /**
-     * Like {@link #plan}, for commits that hosts may run. The log does not record whether a commit
-     * added masking, so this assumes it of every change of a configuration or a boundary.
-     */
+    /** Like {@link #plan}, for commits that hosts may run. */
     static GitRevert planApplied(
             List<Item> all, boolean isComplete, Set<Part> parts, Snapshot active) {
         GitRevert revert = plan(all, isComplete, parts, active);
@@ -80,11 +80,7 @@ final class GitRevertPlanner {
                     "reverting the commits could remove masking that a boundary requires; correct the change by editing the files",
                     revert.commits());
         }
-        boolean changesConfiguration =
-                own.stream()
-                        .flatMap(each -> each.effects().parts().values().stream())
-                        .anyMatch(each -> each.contains(Part.CONFIG));
-        return changesConfiguration ? revert.withMaskingWarning() : revert;
+        return revert;
     }
 
     private static boolean mayRequireMasking(CommitChange commit, Snapshot active) {
@@ -169,13 +165,29 @@ final class GitRevertPlanner {
         return List.copyOf(touched);
     }
 
+    /** Follows the lines of the own commits through the later commits. */
     private static List<FleetCommit> conflicts(List<Item> standing) {
         List<Item> earlier = new ArrayList<>();
+        Map<String, List<Lines>> own = new HashMap<>();
         List<FleetCommit> conflicts = new ArrayList<>();
         for (Item item : standing.reversed()) {
+            boolean isConflict =
+                    item.change().diff().isEmpty()
+                            && earlier.stream().anyMatch(each -> overlap(each, item));
+            for (String file : item.change().diff().map(Diff::files).orElse(Set.of())) {
+                List<LineEdit> edits = diff(item).editsOf(file);
+                List<Lines> lines = own.computeIfAbsent(file, _ -> new ArrayList<>());
+                isConflict |=
+                        lines.stream()
+                                .anyMatch(each -> edits.stream().anyMatch(each::conflictWith));
+                lines.replaceAll(each -> each.after(edits));
+                if (item.isOwn()) {
+                    edits.forEach(each -> lines.add(each.after()));
+                }
+            }
             if (item.isOwn()) {
                 earlier.add(item);
-            } else if (earlier.stream().anyMatch(each -> overlap(each, item))) {
+            } else if (isConflict) {
                 conflicts.add(item.commit());
             }
         }
@@ -214,7 +226,7 @@ final class GitRevertPlanner {
         return item.change().effects().changes(item.fleet(), parts);
     }
 
-    private static CommitChange.Diff diff(Item item) {
+    private static Diff diff(Item item) {
         return item.change().diff().orElseThrow();
     }
 }

@@ -3,6 +3,7 @@ package dev.myriarch.fleet.gitops.pg;
 import dev.myriarch.fleet.gitops.model.CommitChange;
 import dev.myriarch.fleet.gitops.model.FleetEffects;
 import dev.myriarch.fleet.gitops.model.FleetEffects.Part;
+import dev.myriarch.fleet.gitops.model.LineEdit;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.json.JsonObject;
@@ -15,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
  * What each commit of a revision changes, as JSON in {@code kv}. Deleted with the revision. The
@@ -79,7 +82,28 @@ final class StoredChanges {
         return new Value.Mapping(fields);
     }
 
+    /** Four line numbers for each edit. */
+    private static String write(List<LineEdit> edits) {
+        return edits.stream()
+                .flatMap(each -> Stream.of(each.before(), each.after()))
+                .map(lines -> lines.begin() + " " + lines.end())
+                .collect(Collectors.joining(" "));
+    }
+
+    private static List<LineEdit> edits(String text) {
+        return Stream.of(text.split(" ", -1))
+                .filter(each -> !each.isEmpty())
+                .map(Integer::valueOf)
+                .gather(Gatherers.windowFixed(2))
+                .map(ends -> new LineEdit.Lines(ends.getFirst(), ends.getLast()))
+                .gather(Gatherers.windowFixed(2))
+                .map(sides -> new LineEdit(sides.getFirst(), sides.getLast()))
+                .toList();
+    }
+
     private static Value write(CommitChange.Diff diff) {
+        Map<String, String> edits = new TreeMap<>();
+        diff.edits().forEach((file, each) -> edits.put(file, write(each)));
         return new Value.Mapping(
                 Map.of(
                         "mainline",
@@ -91,7 +115,9 @@ final class StoredChanges {
                         "before",
                         Value.of(diff.before()),
                         "after",
-                        Value.of(diff.after())));
+                        Value.of(diff.after()),
+                        "edits",
+                        Value.ofTexts(edits)));
     }
 
     static Map<String, List<CommitChange>> find(Jdbc jdbc, Collection<String> revisions) {
@@ -145,11 +171,16 @@ final class StoredChanges {
     }
 
     private static CommitChange.Diff diff(JsonObject diff) {
+        Map<String, List<LineEdit>> edits = new HashMap<>();
+        if (diff.has("edits")) {
+            diff.textMap("edits").forEach((file, text) -> edits.put(file, edits(text)));
+        }
         return new CommitChange.Diff(
                 Math.toIntExact(diff.integer("mainline", 0, Integer.MAX_VALUE)),
                 Set.copyOf(diff.texts("files")),
                 diff.flag("leavesPath"),
                 diff.text("before"),
-                diff.text("after"));
+                diff.text("after"),
+                edits);
     }
 }

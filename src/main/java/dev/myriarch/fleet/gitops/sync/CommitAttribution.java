@@ -88,9 +88,14 @@ final class CommitAttribution {
             Tree candidate, RepositorySource source, Function<String, Optional<Tree>> read) {
         String revision = candidate.snapshot().revision();
         Optional<String> base = Optional.of(active.revision()).filter(each -> !each.isEmpty());
-        List<Commit> commits = source.commits(base, revision);
+        Optional<List<Commit>> known = source.commits(base, revision);
+        List<Commit> commits = known.orElse(List.of());
         if (commits.isEmpty()) {
-            add(Commit.ofFolder(revision, Instant.EPOCH), Optional.empty(), candidate, candidate);
+            add(
+                    Commit.ofFolder(revision, Instant.EPOCH),
+                    known.map(_ -> CommitChange.Diff.NONE),
+                    candidate,
+                    candidate);
         }
         boolean followsGap = false;
         for (Commit commit : commits) {

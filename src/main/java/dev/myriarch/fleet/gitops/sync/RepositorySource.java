@@ -37,12 +37,13 @@ public interface RepositorySource {
 
     /**
      * The commits that changed the files between two revisions, the oldest first. A merge stands
-     * for the commits that it brings. Empty if the fetched history does not reach back that far.
+     * for the commits that it brings. Absent if the fetched history does not reach back that far,
+     * as after a force push.
      *
      * @param base empty for the beginning of the history
      */
-    default List<Commit> commits(Optional<String> base, String revision) {
-        return List.of();
+    default Optional<List<Commit>> commits(Optional<String> base, String revision) {
+        return Optional.empty();
     }
 
     /** The files that one of {@link #commits} changes; empty if they are not known, or too many. */

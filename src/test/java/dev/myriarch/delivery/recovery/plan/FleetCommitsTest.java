@@ -28,7 +28,8 @@ final class FleetCommitsTest {
                         "author",
                         Set.of(objects),
                         new FleetEffects(Map.of(fleet, ActionPlanner.CONFIG), Map.of()),
-                        Optional.of(new CommitChange.Diff(0, Set.of(), false, before, after)),
+                        Optional.of(
+                                new CommitChange.Diff(0, Set.of(), false, before, after, Map.of())),
                         Set.of());
         syncs.add(new CommitLog.Sync(sha, false, List.of(change)));
     }

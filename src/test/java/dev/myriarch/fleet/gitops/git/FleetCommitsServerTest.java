@@ -302,8 +302,7 @@ final class FleetCommitsServerTest {
                 .isEqualTo("reverts 1 commit, which affects pay and web");
         assertThat(revert.text(WEB)).endsWith("web and 1 fleet that you cannot see");
         assertThat(revert.warnings(WEB))
-                .hasSize(2)
-                .first()
+                .singleElement()
                 .asString()
                 .contains("may conflict", later.substring(0, 7));
 
@@ -340,14 +339,24 @@ final class FleetCommitsServerTest {
     }
 
     @Test
-    void revertWarnsOfLostMaskingAndNeverRemovesARequirement() throws Exception {
+    void forcePushEndsTheCommandAndACommitWithoutAChangeDoesNot() throws Exception {
+        String change = set("web", 1);
+        repository.apply();
+        git.git("commit", "--quiet", "--allow-empty", "--message", "Run the pipeline again");
+        repository.apply();
+        assertThat(revert("web", first, change).command()).isPresent();
+
+        git.git("reset", "--quiet", "--soft", first);
+        git.git("commit", "--quiet", "--message", "Squash the history");
+        repository.apply();
+
+        assertThat(revert("web", first, change).command()).isEmpty();
+    }
+
+    @Test
+    void revertNeverRemovesARequirement() throws Exception {
         String plain = set("web", 1);
         repository.apply();
-        assertThat(revert("web", first, plain).warnings(WEB))
-                .singleElement()
-                .asString()
-                .contains("if the change added masking");
-
         git.commit(
                 "mask.yaml",
                 object(

@@ -437,7 +437,7 @@ final class GitSourceServerTest {
         String newest = commitBy("bob", "apps/y");
         content(Optional.empty());
 
-        assertThat(source.commits(Optional.of(known), newest))
+        assertThat(source.commits(Optional.of(known), newest).orElseThrow())
                 .extracting(Commit::sha)
                 .containsExactly(first, second);
         assertThat(source.commits(Optional.of("0".repeat(40)), newest)).isEmpty();

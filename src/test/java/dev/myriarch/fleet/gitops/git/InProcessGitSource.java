@@ -63,7 +63,7 @@ public final class InProcessGitSource implements RepositorySource {
     }
 
     @Override
-    public List<Commit> commits(Optional<String> base, String revision) {
+    public Optional<List<Commit>> commits(Optional<String> base, String revision) {
         try {
             return GitFirstParents.between(repository, tree, base, revision);
         } catch (IOException e) {
