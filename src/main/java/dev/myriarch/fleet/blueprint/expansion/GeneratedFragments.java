@@ -72,13 +72,12 @@ final class GeneratedFragments {
                 true);
     }
 
-    /** Sources and destinations add at the end of a list. */
     private static ListEdit edit(MapNode fields) {
         ConfigNode path = field(fields, "path").orElseThrow();
         return new ListEdit(
                 List.of(ParameterValues.text(path.written()).split("::", -1)),
                 field(fields, "add"),
-                Optional.empty(),
+                field(fields, "before").map(element -> new ListEdit.Anchor(element, true)),
                 field(fields, "remove"),
                 path.origin());
     }
