@@ -161,6 +161,11 @@ public enum IssueCode implements LowerCaseEnum {
             "If it is an accident, correct it in the repository. If it is intended, an operator of the fleet"
                     + " approves it on the commit's page or with myrctl gitops approve-moves. myrctl plan announces"
                     + " it; myrctl validate does not know the agents."),
+    REPLICA_OUTDATED(
+            Weight.ERROR,
+            "The revision has sources, destinations or steps with hostSecrets, and a replica of release 0.7 is running. That replica cannot read them, and would give agents the revision before.",
+            "a blueprint gets its first source during a rolling upgrade of the server",
+            "Upgrade or stop the replica. The next sync then applies the revision; no new commit is needed."),
     BOUNDARY_VIOLATION(
             Weight.ERROR,
             "An object in a limited directory matches agents, sets a label, or uses a name, policy or executor that its"

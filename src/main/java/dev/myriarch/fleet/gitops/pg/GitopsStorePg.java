@@ -48,6 +48,8 @@ public final class GitopsStorePg implements GitopsStore {
             "SELECT fleet, jsonb_build_object('promoted', promoted)::text AS body FROM fleet_promotions";
 
     private static final String APPLIED_REVISION = "SELECT applied_revision FROM gitops_status";
+    private static final String OUTDATED_REPLICAS =
+            "SELECT id FROM replicas WHERE version LIKE '0.7.%' ORDER BY id";
     private static final String FILES = "SELECT path, body FROM gitops_files ORDER BY path";
     private static final String LOCK = "SELECT state FROM gitops_status FOR UPDATE";
     private static final String SET_APPLIED =
@@ -144,6 +146,11 @@ public final class GitopsStorePg implements GitopsStore {
                                                         .textMap("promoted"))))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public List<String> outdatedReplicas() {
+        return database.list(OUTDATED_REPLICAS, Jdbc.Binder.NONE, row -> row.text("id"));
     }
 
     @Override

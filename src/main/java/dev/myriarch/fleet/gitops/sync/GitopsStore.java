@@ -19,6 +19,9 @@ public interface GitopsStore {
     /** The revision whose snapshot is active. */
     Optional<String> appliedRevision();
 
+    /** The IDs of the replicas of release 0.7 that have neither stopped nor been found dead. */
+    List<String> outdatedReplicas();
+
     /** By fleet, what the leader has promoted. */
     Map<String, PromotedRevision> promotedRevisions();
 

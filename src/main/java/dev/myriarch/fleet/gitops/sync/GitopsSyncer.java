@@ -58,7 +58,8 @@ public final class GitopsSyncer {
     private Optional<Hold> heldBack = Optional.empty();
 
     /** What a revision was waiting for when it was last checked. */
-    private record Hold(String revision, boolean confirmed, int pendingApprovals) {}
+    private record Hold(
+            String revision, boolean confirmed, int pendingApprovals, boolean awaitsUpgrade) {}
 
     /**
      * What is to be done for an applied revision, in order.
@@ -172,7 +173,8 @@ public final class GitopsSyncer {
 
     private boolean hasProgressed(Hold hold) {
         return store.isConfirmed(hold.revision()) != hold.confirmed()
-                || store.moves(hold.revision()).pending().size() != hold.pendingApprovals();
+                || store.moves(hold.revision()).pending().size() != hold.pendingApprovals()
+                || (hold.awaitsUpgrade() && store.outdatedReplicas().isEmpty());
     }
 
     /**
@@ -260,6 +262,8 @@ public final class GitopsSyncer {
         MassRemoval.objection(current, candidate, _ -> loss)
                 .filter(_ -> !confirmed)
                 .ifPresent(objections::addFirst);
+        Optional<Issue> outdated = OutdatedReplicas.objection(candidate, store::outdatedReplicas);
+        outdated.ifPresent(objections::add);
         if (objections.isEmpty()) {
             return apply(apply, moves.fleetKeys(), now);
         }
@@ -270,7 +274,10 @@ public final class GitopsSyncer {
         store.recordImpact(revision, moves.fleetKeys());
         // Last, so that the next sync repeats all of this after a failure.
         handled = Optional.of(revision);
-        heldBack = Optional.of(new Hold(revision, confirmed, moves.pending().size()));
+        heldBack =
+                Optional.of(
+                        new Hold(
+                                revision, confirmed, moves.pending().size(), outdated.isPresent()));
         return new SyncOutcome.HeldBack(revision, objections.getFirst());
     }
 

@@ -43,6 +43,7 @@ final class ObjectReferenceTest {
                     "sync_failed",
                     "confirmation_needed",
                     "move_approval_needed",
+                    "replica_outdated",
                     "boundary_violation",
                     "required_processor",
                     "inherited_component_dropped",

@@ -3,12 +3,14 @@ package dev.myriarch.fleet.gitops.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.myriarch.fleet.blueprint.expansion.ReferenceBlueprints;
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.pg.GitopsStorePg;
 import dev.myriarch.lib.db.DatabaseException;
 import dev.myriarch.platform.cluster.BusEvent;
+import dev.myriarch.platform.system.pg.ReplicasPg;
 import dev.myriarch.testing.DirectBus;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestDatabase;
@@ -93,6 +95,32 @@ final class GitopsSyncerPgTest {
         assertThat(store.status().state()).isEqualTo("ok");
         assertThat(followed).containsExactly("r1");
         assertThat(bus.published()).containsExactly(new BusEvent.GitopsSynced("r1", true));
+    }
+
+    @Test
+    void referencesWaitForTheLastReplicaOfThePreviousRelease() throws Exception {
+        var replicas = new ReplicasPg(test.database(), Duration.ofSeconds(30));
+        replicas.heartbeat("new", "0.8.0", true, 0, clock.instant());
+        replicas.heartbeat("old", "0.7.0", false, 0, clock.instant());
+        source.set("r1", GOOD);
+        assertThat(syncer.sync()).isInstanceOf(SyncOutcome.Applied.class);
+
+        source.set("r2", GOOD.object("Blueprint", "shop", ReferenceBlueprints.SHOP));
+
+        assertThat(syncer.sync()).isInstanceOf(SyncOutcome.HeldBack.class);
+        assertThat(store.status().issues())
+                .singleElement()
+                .satisfies(issue -> {
+                    assertThat(issue.code()).isEqualTo("replica_outdated");
+                    assertThat(issue.message()).endsWith("replicas: old");
+                });
+        syncer.sync();
+        assertThat(store.appliedRevision()).hasValue("r1");
+
+        replicas.heartbeat("old", "0.8.0", false, 0, clock.instant());
+
+        assertThat(syncer.sync()).isInstanceOf(SyncOutcome.Applied.class);
+        assertThat(followed).containsExactly("r1", "r2");
     }
 
     @Test
