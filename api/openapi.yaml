@@ -6693,7 +6693,21 @@ components:
           type: array
           description: In the order of the file; missing if it has none
           items: {$ref: "#/components/schemas/BlueprintStep"}
+        references:
+          type: array
+          description: Its sources, then its destinations; missing if it has none
+          items: {$ref: "#/components/schemas/BlueprintReference"}
         remove: {type: array, items: {type: string}, description: Paths that it deletes}
+        source: {$ref: "#/components/schemas/SourceRef"}
+    BlueprintReference:
+      type: object
+      description: A source or destination from the catalogue
+      required: [role, name, use, pipelines, source]
+      properties:
+        role: {type: string, enum: [source, destination]}
+        name: {type: string}
+        use: {type: string, description: "Catalogue entry, such as log-files"}
+        pipelines: {type: array, items: {type: string}, description: IDs of the pipelines that it joins}
         source: {$ref: "#/components/schemas/SourceRef"}
     BlueprintStep:
       type: object
@@ -8970,21 +8984,22 @@ components:
             limit 1
         steps:
           type: array
-          description: The steps that change; absent if none does, or if a configuration was stored without its steps
+          description: The sources, steps and destinations that change; absent if none does, or if a configuration was stored without its steps
           items: {$ref: "#/components/schemas/StepChange"}
         foldedDiff:
           type: string
-          description: "Present with steps: the diff without the processors that those steps generate; empty if nothing else changes"
+          description: "Present with steps: the diff without the components that those generate; empty if nothing else changes"
     StepChange:
       type: object
-      description: A step that a change adds, removes or edits
+      description: A source, step or destination that a change adds, removes or edits
       required: [kind, pipeline, name, use, arguments]
       properties:
         kind: {type: string, enum: [added, removed, changed]}
-        pipeline: {type: string, description: ID of the pipeline}
+        pipeline: {type: string, description: ID of the pipeline; those of a source or destination are joined by commas}
         name: {type: string, description: Unique in the pipeline}
-        use: {type: string, description: "Catalogue entry and version, such as mask@2"}
+        use: {type: string, description: "Catalogue entry, of a step with its version, such as mask@2"}
         previousUse: {type: string, description: Present if the step had another entry or version}
+        role: {type: string, enum: [source, destination], description: Absent for a step}
         arguments:
           type: array
           description: Those that the blueprint sets; of a changed step only those that differ

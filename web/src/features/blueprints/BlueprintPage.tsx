@@ -112,6 +112,24 @@ function Chain({ detail }: { detail: BlueprintDetail }) {
                 </li>
               )}
             </ul>
+            {layer.references && (
+              <ul
+                className={styles.fragments}
+                aria-label={`Sources and destinations of ${layer.name}`}
+              >
+                {layer.references.map(({ role, name, use, pipelines }) => (
+                  <li key={name}>
+                    <span>
+                      {name}{' '}
+                      <span className={styles.muted}>
+                        {role} of {pipelines.join(', ')}
+                      </span>
+                    </span>
+                    <code>{use}</code>
+                  </li>
+                ))}
+              </ul>
+            )}
             {layer.steps && (
               <ul className={styles.fragments} aria-label={`Steps of ${layer.name}`}>
                 {layer.steps.map(({ pipeline, name, use, conditional, before }) => (

@@ -153,7 +153,7 @@ public record FleetDiff(
                         agent.assignment().desired().map(ConfigHash::hex).orElse(""),
                         next.hash().hex());
         if (groups.size() < MAX_GROUPS || groups.containsKey(refs)) {
-            configs.putIfAbsent(next.hash(), new Config(next.body(), ConfigSteps.of(next.steps())));
+            configs.putIfAbsent(next.hash(), new Config(next.body(), ConfigSteps.of(next)));
             groups.merge(
                     refs,
                     new RolloutStore.RefChange(refs, 1, agent.id()),

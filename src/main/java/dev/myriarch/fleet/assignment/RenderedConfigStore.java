@@ -30,7 +30,7 @@ public interface RenderedConfigStore extends RenderedConfigs {
         }
 
         boolean hasSteps() {
-            return !steps.entries().isEmpty();
+            return !steps.equals(ConfigSteps.NONE);
         }
 
         static RenderedConfig of(RenderResult.Rendered rendered, Fleet fleet, String revision) {
@@ -41,7 +41,7 @@ public interface RenderedConfigStore extends RenderedConfigs {
                     fleet.blueprint(),
                     revision,
                     rendered.layers(),
-                    ConfigSteps.of(rendered.steps()));
+                    ConfigSteps.of(rendered));
         }
     }
 }

@@ -68,9 +68,7 @@ public final class OutputRedaction {
         return sample.rendered()
                 .map(each ->
                         new StepDiff.Side(
-                                ConfigSteps.of(each.steps()),
-                                sample.text(),
-                                redact(sample.text())));
+                                ConfigSteps.of(each), sample.text(), redact(sample.text())));
     }
 
     private String redact(String rendering) {

@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.view;
 
 import dev.myriarch.platform.gen.view.BlueprintDetailView;
+import dev.myriarch.platform.gen.view.BlueprintReferenceView;
 import dev.myriarch.platform.gen.view.BlueprintStepView;
 import java.util.List;
 
@@ -33,6 +34,17 @@ public final class BlueprintDescription {
                 detail.chain().stream().flatMap(layer -> layer.fragments().stream()).toList(),
                 Column.of("NAME", row -> row.name()),
                 Column.of("WHEN", row -> row.when()));
+        List<BlueprintReferenceView> references =
+                detail.chain().stream().flatMap(layer -> layer.references().stream()).toList();
+        if (!references.isEmpty()) {
+            out.table(
+                    "Sources and destinations",
+                    references,
+                    Column.of("ROLE", row -> row.role()),
+                    Column.of("NAME", row -> row.name()),
+                    Column.of("USE", row -> row.use()),
+                    Column.of("PIPELINES", row -> String.join(", ", row.pipelines())));
+        }
         List<BlueprintStepView> steps =
                 detail.chain().stream().flatMap(layer -> layer.steps().stream()).toList();
         if (!steps.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.view;
 
 import dev.myriarch.delivery.rollout.graph.StepChange;
+import dev.myriarch.fleet.blueprint.Reference;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.gen.view.RolloutChangeView;
 import dev.myriarch.platform.gen.view.StepChangeView;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Reads the changed steps in a plan of the API, wherever it has a {@code RolloutChange}. Text has
@@ -62,7 +64,10 @@ public final class PlanSteps {
                                         each.name(),
                                         Optional.of(each.from()).filter(_ -> each.fromIsPresent()),
                                         Optional.of(each.to()).filter(_ -> each.toIsPresent())))
-                        .toList());
+                        .toList(),
+                Stream.of(Reference.Role.values())
+                        .filter(role -> role.text().equals(step.role()))
+                        .findFirst());
     }
 
     /** With each folded diff in place of the whole one. A change of steps alone is left out. */

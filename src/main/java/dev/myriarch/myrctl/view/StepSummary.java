@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.view;
 
 import dev.myriarch.delivery.rollout.graph.StepChange;
+import dev.myriarch.fleet.blueprint.Reference;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.report.Markdown;
@@ -13,8 +14,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The changed steps that a plan, a diff or a pull request comment begins with. Each is listed once,
- * under the fleets that have it. Confined to one command.
+ * The changed sources, steps and destinations that a plan, a diff or a pull request comment begins
+ * with. Each is listed once, under the fleets that have it. Confined to one command.
  */
 public final class StepSummary {
     /** An argument that differs on each host must leave room for the rest. */
@@ -61,19 +62,31 @@ public final class StepSummary {
             }
         }
         if (omitted > 0) {
-            out.append("… and %s\n".formatted(Plural.of(omitted, "more changed step")));
+            out.append(
+                    "… and %s\n"
+                            .formatted(
+                                    Plural.of(
+                                            omitted,
+                                            hasOnlySteps() ? "more changed step" : "more change")));
         }
+        String generated = hasOnlySteps() ? "statements" : "configuration";
         return out
-                + (whole.isEmpty() ? "" : "(%s shows the generated statements)\n".formatted(whole));
+                + (whole.isEmpty()
+                        ? ""
+                        : "(%s shows the generated %s)\n".formatted(whole, generated));
     }
 
-    private static String title(Set<String> fleets) {
+    private boolean hasOnlySteps() {
+        return fleets.keySet().stream().allMatch(each -> each.role().isEmpty());
+    }
+
+    private String title(Set<String> changed) {
+        String subject =
+                hasOnlySteps() ? "changed steps" : "changed sources, steps and destinations";
         String names =
-                fleets.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(", "));
+                changed.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(", "));
         return OutputText.plain(
-                        names.isEmpty()
-                                ? "changed steps:"
-                                : "changed steps in %s:".formatted(names))
+                        names.isEmpty() ? subject + ":" : "%s in %s:".formatted(subject, names))
                 + "\n";
     }
 
@@ -85,9 +98,10 @@ public final class StepSummary {
                     case CHANGED -> " ";
                 };
         boolean isNamed =
-                step.previousUse().isPresent() || !step.use().startsWith(step.name() + "@");
+                step.previousUse().isPresent() || !step.use().split("@", 2)[0].equals(step.name());
+        String list = step.role().map(Reference.Role::field).orElse(step.pipeline());
         List<String> lines = new ArrayList<>();
-        lines.add("%s %s: %s".formatted(sign, step.pipeline(), isNamed ? step.name() : step.use()));
+        lines.add("%s %s: %s".formatted(sign, list, isNamed ? step.name() : step.use()));
         step.previousUse().ifPresent(use -> lines.add("-   use: " + use));
         if (isNamed) {
             lines.add((step.previousUse().isPresent() ? "+" : sign) + "   use: " + step.use());

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.api;
 
 import dev.myriarch.delivery.rollout.graph.StepChange;
 import dev.myriarch.delivery.rollout.graph.StepDiff;
+import dev.myriarch.fleet.blueprint.Reference;
 import dev.myriarch.platform.gen.StepArgumentChangeDto;
 import dev.myriarch.platform.gen.StepChangeDto;
 import java.util.List;
@@ -20,6 +21,7 @@ public final class StepBodies {
                 .name(step.name())
                 .use(step.use())
                 .previousUse(step.previousUse())
+                .role(step.role().map(Reference.Role::text))
                 .arguments(
                         step.arguments().stream()
                                 .map(each ->

@@ -7,16 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * The catalogue steps of one rendering. The server stores them with the configuration, whose
- * generated statements no longer show the arguments. Immutable.
+ * The catalogue steps, sources and destinations of one rendering. The server stores them with the
+ * configuration, whose generated statements no longer show the arguments. Immutable.
  */
-public record ConfigSteps(List<Entry> entries) {
-    public static final ConfigSteps NONE = new ConfigSteps(List.of());
+public record ConfigSteps(List<Entry> entries, List<RenderedReference> references) {
+    public static final ConfigSteps NONE = new ConfigSteps(List.of(), List.of());
 
     public ConfigSteps {
         entries = List.copyOf(entries);
+        references = List.copyOf(references);
     }
 
     /**
@@ -38,7 +40,11 @@ public record ConfigSteps(List<Entry> entries) {
         }
     }
 
-    public static ConfigSteps of(List<RenderedStep> steps) {
+    public static ConfigSteps of(RenderResult.Rendered rendered) {
+        return new ConfigSteps(of(rendered.steps()).entries(), rendered.references());
+    }
+
+    static ConfigSteps of(List<RenderedStep> steps) {
         List<Entry> entries = new ArrayList<>();
         for (RenderedStep each : steps) {
             Step step = each.step();
@@ -53,7 +59,7 @@ public record ConfigSteps(List<Entry> entries) {
                                     List.copyOf(step.inputs().keySet())))
                     .ifPresent(entries::add);
         }
-        return new ConfigSteps(entries);
+        return new ConfigSteps(entries, List.of());
     }
 
     public MaskSteps masks() {
@@ -78,7 +84,11 @@ public record ConfigSteps(List<Entry> entries) {
 
     /** The stored form. */
     public Value toValue() {
-        return new Value.Sequence(entries.stream().map(ConfigSteps::toValue).toList());
+        return new Value.Sequence(
+                Stream.concat(
+                                entries.stream().map(ConfigSteps::toValue),
+                                references.stream().map(RenderedReference::toValue))
+                        .toList());
     }
 
     private static Value toValue(Entry step) {
@@ -96,7 +106,13 @@ public record ConfigSteps(List<Entry> entries) {
     /** Reads {@link #toValue}; empty if a step has another form. */
     public static Optional<ConfigSteps> fromValue(Value stored) {
         List<Entry> entries = new ArrayList<>();
+        List<RenderedReference> references = new ArrayList<>();
         for (Value each : stored.elementsOrEmpty()) {
+            Optional<RenderedReference> reference = RenderedReference.fromValue(each);
+            if (reference.isPresent()) {
+                references.add(reference.get());
+                continue;
+            }
             if (!(each.at("pipeline") instanceof Value.Text(String pipeline)
                     && each.at("name") instanceof Value.Text(String name)
                     && each.at("entry") instanceof Value.Text(String entry)
@@ -112,6 +128,6 @@ public record ConfigSteps(List<Entry> entries) {
                             each.at("with").entriesOrEmpty(),
                             each.at("written").textsOrEmpty()));
         }
-        return Optional.of(new ConfigSteps(entries));
+        return Optional.of(new ConfigSteps(entries, references));
     }
 }

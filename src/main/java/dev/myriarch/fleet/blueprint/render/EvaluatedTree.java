@@ -20,6 +20,7 @@ record EvaluatedTree(
         Chain chain,
         List<String> layers,
         List<RenderedStep> steps,
+        List<RenderedReference> references,
         Map<String, ParameterValue.Source> sources,
         Value tree,
         Optional<ComponentSet> components,

@@ -22,6 +22,7 @@ public sealed interface RenderResult {
      *     collector, such as {@code receiver snmp}; all when the release is not known
      * @param coverage how much of each component was checked
      * @param steps those that apply, in running order within each pipeline
+     * @param references the sources and destinations that apply
      */
     record Rendered(
             byte[] body,
@@ -31,7 +32,8 @@ public sealed interface RenderResult {
             List<Finding> warnings,
             List<String> unchecked,
             List<ComponentCoverage> coverage,
-            List<RenderedStep> steps)
+            List<RenderedStep> steps,
+            List<RenderedReference> references)
             implements RenderResult {
         public Rendered {
             layers = List.copyOf(layers);
@@ -40,6 +42,7 @@ public sealed interface RenderResult {
             unchecked = List.copyOf(unchecked);
             coverage = List.copyOf(coverage);
             steps = List.copyOf(steps);
+            references = List.copyOf(references);
         }
 
         /** The sources as text, sorted by parameter. */

@@ -209,7 +209,9 @@ public final class Renderer {
         Optional<SelfTelemetry> telemetry = request.fleet().selfTelemetry();
         MapNode withCopies =
                 RetryCopyPipeline.addTo(
-                        expanded.get().tree(), request.agent().components(), findings);
+                        DisabledReferences.removeFrom(expanded.get().tree(), chain, layers),
+                        request.agent().components(),
+                        findings);
         Optional<MapNode> reporting =
                 telemetry.flatMap(settings ->
                         new SelfTelemetrySections(settings, findings)
@@ -276,6 +278,8 @@ public final class Renderer {
                         trace.chain(),
                         trace.layers(),
                         trace.steps(),
+                        RenderedReference.of(
+                                trace.chain(), trace.layers(), trace.parameters().values()),
                         trace.parameters().sources(),
                         written.toValue(),
                         agent.components(),
@@ -315,7 +319,8 @@ public final class Renderer {
                 findings,
                 FieldCheck.unchecked(tree, trace.basis()),
                 ComponentCoverage.of(tree, trace.basis()),
-                trace.steps());
+                trace.steps(),
+                RenderedReference.of(trace));
     }
 
     private static boolean isGenerated(Origin origin, Trace trace) {

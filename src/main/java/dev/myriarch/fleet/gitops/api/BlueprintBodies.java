@@ -4,25 +4,29 @@ import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.blueprint.BlueprintParameter;
 import dev.myriarch.fleet.blueprint.Chain;
 import dev.myriarch.fleet.blueprint.Origin;
+import dev.myriarch.fleet.blueprint.Reference;
 import dev.myriarch.fleet.blueprint.Step;
 import dev.myriarch.fleet.blueprint.TextPattern;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
+import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.Inventory;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.redaction.SecretRedactor;
+import dev.myriarch.lib.template.Template;
 import dev.myriarch.lib.yaml.CanonicalYaml;
 import dev.myriarch.platform.gen.BlueprintDto;
 import dev.myriarch.platform.gen.BlueprintFragmentDto;
 import dev.myriarch.platform.gen.BlueprintLayerDto;
 import dev.myriarch.platform.gen.BlueprintParameterDto;
+import dev.myriarch.platform.gen.BlueprintReferenceDto;
 import dev.myriarch.platform.gen.BlueprintStepDto;
 import dev.myriarch.platform.gen.InventoryEntryDto;
 import dev.myriarch.platform.gen.SourceRefDto;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +83,15 @@ final class BlueprintBodies {
                         key,
                         switch (key) {
                             case "config", "steps" -> REDACTOR.redactTree(value);
-                            case "fragments", "parameters", "lists" -> redacted(value, parameter);
+                            case "fragments", "parameters", "lists", "sources", "destinations" ->
+                                    redacted(value, parameter);
+                            case "with" ->
+                                    arguments(
+                                            name.isEmpty()
+                                                    ? ParameterValues.text(part.at("use"))
+                                                    : name,
+                                            value,
+                                            parameter);
                             case "add", "remove", "before", "after" ->
                                     entries.get("path") instanceof Value.Text(String path)
                                             ? redactedAt(List.of(path.split("::", -1)), value)
@@ -87,6 +99,15 @@ final class BlueprintBodies {
                             case "default", "enum" -> parameter.apply(name, value);
                             default -> value;
                         }));
+        return new Value.Mapping(shown);
+    }
+
+    /** Each is redacted as the default of the parameter that it sets. */
+    private static Value arguments(
+            String reference, Value with, BiFunction<String, Value, Value> parameter) {
+        var name = new InstanceName(reference);
+        Map<String, Value> shown = new LinkedHashMap<>(with.entriesOrEmpty());
+        shown.replaceAll((key, value) -> parameter.apply(name.parameter(key), value));
         return new Value.Mapping(shown);
     }
 
@@ -124,9 +145,23 @@ final class BlueprintBodies {
                                                         .map(step -> step(snapshot, step))
                                                         .toList())
                                         .filter(steps -> !steps.isEmpty()),
+                                Optional.of(
+                                                layer.references().stream()
+                                                        .map(each -> reference(snapshot, each))
+                                                        .toList())
+                                        .filter(references -> !references.isEmpty()),
                                 layer.remove(),
                                 source(snapshot, layer.origin())))
                 .toList();
+    }
+
+    private static BlueprintReferenceDto reference(Snapshot snapshot, Reference reference) {
+        return new BlueprintReferenceDto(
+                reference.role().text(),
+                reference.name(),
+                reference.entry(),
+                reference.pipelines(),
+                source(snapshot, reference.origin()));
     }
 
     private static BlueprintStepDto step(Snapshot snapshot, Step step) {
@@ -139,36 +174,15 @@ final class BlueprintBodies {
     }
 
     private static List<BlueprintFragmentDto> fragments(Snapshot snapshot, Blueprint layer) {
-        Map<String, String> conditions = conditions(snapshot, layer.name());
         return layer.fragments().stream()
+                .filter(fragment -> !fragment.isGenerated())
                 .map(fragment ->
                         new BlueprintFragmentDto(
                                 fragment.name(),
-                                conditions.getOrDefault(fragment.name(), ""),
+                                fragment.when().map(Template::source).orElse(""),
                                 fragment.remove(),
                                 source(snapshot, fragment.origin())))
                 .toList();
-    }
-
-    /** As the file has them, by the names of the fragments: what is parsed has no text any more. */
-    private static Map<String, String> conditions(Snapshot snapshot, String blueprint) {
-        Map<String, String> conditions = new HashMap<>();
-        snapshot.objects().stream()
-                .filter(BlueprintObject.class::isInstance)
-                .filter(object -> object.name().equals(blueprint))
-                .map(object -> object.meta().content().entries().get("spec"))
-                .filter(Value.Mapping.class::isInstance)
-                .map(spec -> ((Value.Mapping) spec).entries().get("fragments"))
-                .filter(Value.Sequence.class::isInstance)
-                .flatMap(fragments -> ((Value.Sequence) fragments).elements().stream())
-                .forEach(fragment -> {
-                    if (fragment instanceof Value.Mapping(var fields)
-                            && fields.get("name") instanceof Value.Text(String name)
-                            && fields.get("when") instanceof Value.Text(String when)) {
-                        conditions.put(name, when);
-                    }
-                });
-        return conditions;
     }
 
     static List<BlueprintParameterDto> parameters(Snapshot snapshot, Chain chain) {

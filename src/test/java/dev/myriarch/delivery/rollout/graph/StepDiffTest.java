@@ -157,8 +157,7 @@ final class StepDiffTest {
         RenderResult.Rendered rendered =
                 StepBlueprints.render(StepBlueprints.of("", team).snapshot(), Map.of());
         String text = new String(rendered.body(), StandardCharsets.UTF_8);
-        return new StepDiff.Side(
-                ConfigSteps.of(rendered.steps()), text, REDACTOR.redactForReview(text));
+        return new StepDiff.Side(ConfigSteps.of(rendered), text, REDACTOR.redactForReview(text));
     }
 
     private static List<String> edits(String hunks) {
