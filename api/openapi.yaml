@@ -7778,7 +7778,7 @@ components:
           type: string
           description: "pause_stays, pause_ends, freeze_holds, freeze_releases or freeze_changes; more may be added"
         fleet: {type: string}
-        rolloutId: {type: string, format: uuid, description: The existing rollout}
+        rolloutId: {type: string, format: uuid, description: "The existing rollout. For a hold without one, as after a restore, the ID of the hold"}
         text: {type: string, description: The notice as myrctl plan prints it}
     GitOpsPlanDeclaration:
       type: object

@@ -202,16 +202,47 @@ class ArchitectureTest {
                                 "opamp.session.ConnectionEvents"),
                         "audit.AuditEvent",
                         Set.of("audit.AuditAction", "audit.pg.AuditReaderPg"));
+        assertThat(makersOf(makers.keySet())).isEqualTo(makers);
+    }
+
+    private static Map<String, Set<String>> makersOf(Set<String> types) {
         Map<String, Set<String>> found = new TreeMap<>();
         for (CompiledClass type : CLASSES) {
             for (String target : type.constructedTypes()) {
                 String made = target.startsWith(PackageTable.ROOT) ? shortName(target) : target;
-                if (makers.containsKey(made)) {
+                if (types.contains(made)) {
                     found.computeIfAbsent(made, _ -> new TreeSet<>()).add(shortName(type.name()));
                 }
             }
         }
-        assertThat(found).isEqualTo(makers);
+        return found;
+    }
+
+    /** A new way to a host must compare its configuration with the holds, or say why not. */
+    @Test
+    void onlyClassesThatRespectHoldsCreateOffers() {
+        Map<String, Set<String>> makers =
+                Map.of(
+                        "rollout.decision.Change$OfferConfig",
+                        Set.of(
+                                // For the targets of a rollout, which HoldGuard has compared.
+                                "rollout.engine.RolloutDraft",
+                                // For an undo, which no hold pauses.
+                                "rollout.plan.CatchUpRules",
+                                // For the catch-ups that HoldGuard has found free of held changes.
+                                "rollout.plan.CatchUpRules$Pass"),
+                        // For joining agents: a matching hold gives them the last good revision.
+                        "assignment.JoiningAgent$Offer",
+                        Set.of("assignment.JoiningAgent", "assignment.JoiningAgent$Offer"),
+                        // They store that offer, or keep the present one.
+                        "assignment.AssignmentChange",
+                        Set.of(
+                                "assignment.AssignmentChange",
+                                "assignment.AssignmentDecider",
+                                "assignment.AssignmentDecider$Membership",
+                                "assignment.AssignmentDecider$Outcome"));
+
+        assertThat(makersOf(makers.keySet())).isEqualTo(makers);
     }
 
     /** A constructor accepts swapped arguments of one type; the builder names each. */

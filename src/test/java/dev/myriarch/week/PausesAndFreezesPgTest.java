@@ -166,19 +166,30 @@ final class PausesAndFreezesPgTest {
     }
 
     @Test
-    void abortHoldsNoLaterCommit() {
+    void abortedChangeStaysBackUntilAnOperatorResumes() {
         run("push web-production.queue=v1; abort web-production");
 
-        run("push web-production.retry=v2; until web-production.retry=v2");
+        run("push web-production.retry=v2; wait 6");
+        assertPaused();
+
+        run("resume web-production; until web-production.retry=v2");
     }
 
     @Test
-    void automaticRollbackHoldsNoLaterCommit() throws IOException {
+    void changeThatWasAbortedInStagingDoesNotReachProductionWithAnotherCommit() {
+        run("push web.filter=v1; abort web-staging");
+
+        run("push web.queue=v2; wait 30; expect web-production.filter=");
+    }
+
+    @Test
+    void automaticRollbackHoldsItsChange() throws IOException {
         run(
                 "push web-production-policy.rollback=on; push web-production.queue=v1-rejected; wait 2");
         assertThat(text(newest(), "status")).isEqualTo("rolled_back");
 
-        assertThat(plan("web-production.retry=v2")).doesNotContain("starts paused");
+        assertThat(plan("web-production.retry=v2"))
+                .contains("starts paused", "which was rolled back automatically");
     }
 
     @Test

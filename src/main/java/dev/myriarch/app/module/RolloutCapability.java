@@ -58,6 +58,7 @@ import dev.myriarch.distribution.artifact.pg.PackageOfferStorePg;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.assignment.FleetRenderer;
+import dev.myriarch.fleet.assignment.HeldChanges;
 import dev.myriarch.fleet.assignment.JoinedAgents;
 import dev.myriarch.fleet.assignment.KnownRejections;
 import dev.myriarch.fleet.assignment.MaskingComparer;
@@ -237,6 +238,10 @@ public final class RolloutCapability implements Capability {
                                         core.stores().inventory().agents(),
                                         core.repository().revisions()),
                                 new MaskingComparer(core.stores().repository().rendered()),
+                                new HeldChanges(
+                                        core.stores().inventory().agents(),
+                                        core.repository().revisions(),
+                                        core.stores().repository().rendered()),
                                 new MovedAgents(
                                         core.stores().inventory().agents(),
                                         core.repository().revisions(),
@@ -452,6 +457,14 @@ public final class RolloutCapability implements Capability {
         }
     }
 
+    private void planPinsAndRollouts(Snapshot promoted) {
+        try {
+            recovery.reconciler().reconcilePins(promoted);
+        } finally {
+            runner.configPlans().plan();
+        }
+    }
+
     private void planConfigurations(Snapshot active) {
         promotions
                 .reconciler()
@@ -460,10 +473,11 @@ public final class RolloutCapability implements Capability {
                         each -> marks.reconciler().reconcile(each, recovery.reconciler()::record))
                 .ifPresent(promoted -> {
                     history.planned(promoted);
+                    // A failure of one step must not keep an undo or a fix from starting.
                     try {
-                        recovery.reconciler().reconcilePins(promoted);
+                        runner.holds().reconcile(promoted);
                     } finally {
-                        runner.configPlans().plan();
+                        planPinsAndRollouts(promoted);
                     }
                 });
     }

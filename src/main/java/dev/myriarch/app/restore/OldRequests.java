@@ -5,10 +5,12 @@ import dev.myriarch.delivery.hostconnection.ConnectionRequest;
 import dev.myriarch.delivery.hostconnection.ConnectionRequests;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.pg.DecisionStorePg;
 import dev.myriarch.delivery.rollout.pg.OldOffersPg;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.delivery.rollout.plan.RestoredRollouts;
+import dev.myriarch.fleet.assignment.ChangeHold;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
@@ -38,7 +40,9 @@ public final class OldRequests {
         return stopped.since();
     }
 
-    /** Returns a line for each request and rollout from before that time that it ended. */
+    /**
+     * Returns a line for each request and rollout from before that time that it ended or paused.
+     */
     public static List<String> drop(Database open, Instant before) {
         InstantSource clock = InstantSource.system();
         List<String> lines = new ArrayList<>();
@@ -59,15 +63,18 @@ public final class OldRequests {
         DecisionStorePg decisions =
                 new DecisionStorePg(
                         open, AuditLogPg::new, each -> new KeyValueStorePg(each, clock));
+        OldOffersPg offers = new OldOffersPg(open);
+        List<ChangeHold> holds = offers.holdChanges(before);
         for (Rollout rollout : new RolloutStorePg(open).live()) {
+            Instant now = clock.instant();
             Optional<RolloutStatus> end = RestoredRollouts.end(rollout, before);
-            if (end.isEmpty()) {
+            Optional<Decision> decision =
+                    end.map(status -> RestoredRollouts.decision(rollout, status, REASON, now))
+                            .or(() -> RestoredRollouts.pause(rollout, holds, now));
+            if (decision.isEmpty()) {
                 continue;
             }
-            if (!decisions.write(
-                    RestoredRollouts.decision(rollout, end.get(), REASON, clock.instant()),
-                    "system",
-                    clock.instant())) {
+            if (!decisions.write(decision.get(), "system", now)) {
                 throw new StartupException(
                         "rollout %s changed meanwhile; run this again".formatted(rollout.id()));
             }
@@ -75,12 +82,11 @@ public final class OldRequests {
                     "fleet %s: %s the %s rollout %s, which was %s"
                             .formatted(
                                     rollout.change().fleet(),
-                                    end.get().text(),
+                                    end.orElse(RolloutStatus.PAUSED).text(),
                                     rollout.change().kind().text(),
                                     rollout.id(),
                                     rollout.state().status().text()));
         }
-        OldOffersPg offers = new OldOffersPg(open);
         offers.dropSecrets(before);
         int restarts = offers.dropRestarts(before);
         if (restarts > 0) {

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.history;
 
 import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.history.HistoryReason.Outlook;
+import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.assignment.FleetRenderer;
@@ -41,7 +42,9 @@ public record HistoryReader(
 
         /** The holds that a resume or retry of the rollout releases. */
         public List<HoldStatus> holdsOf(Rollout rollout) {
-            return holds.stream().filter(each -> each.hold().stopped(rollout.id().uuid())).toList();
+            return holds.stream()
+                    .filter(each -> OperatorPause.isReleasedBy(rollout, each.hold()))
+                    .toList();
         }
 
         /** The history that has the hold's commits; that of a renamed fleet has its new name. */

@@ -10,7 +10,7 @@ import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.RolloutTarget.Refs;
 import dev.myriarch.delivery.rollout.controller.Canaries;
 import dev.myriarch.delivery.rollout.controller.Forecast;
-import dev.myriarch.delivery.rollout.controller.PauseGuard;
+import dev.myriarch.delivery.rollout.controller.HoldGuard;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Estimate;
@@ -20,6 +20,7 @@ import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.TargetView;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
 import dev.myriarch.fleet.assignment.AssignmentChange;
+import dev.myriarch.fleet.assignment.ChangeHold;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
@@ -57,10 +58,10 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
             RolloutId nextId,
             Set<AgentId> stopped,
             Canaries canaries,
-            PauseGuard pauses) {
+            HoldGuard holds) {
         Situation withoutLive() {
             return new Situation(
-                    fleet, goal, Optional.empty(), surroundings, nextId, stopped, canaries, pauses);
+                    fleet, goal, Optional.empty(), surroundings, nextId, stopped, canaries, holds);
         }
     }
 
@@ -262,17 +263,14 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
                             isDue && members[wave] > 0));
             isDue &= members[wave] == 0;
         }
-        Optional<PauseGuard.Outcome> pause =
+        List<ChangeHold> holds =
                 situation
-                        .pauses()
-                        .outcome(
-                                situation.fleet(),
-                                RolloutKind.CONFIG,
-                                PauseGuard.refsOf(create.targets()));
+                        .holds()
+                        .pausing(rollout, create.targets(), situation.live().filter(_ -> replaces));
         return new PlannedRollout(
                 situation.goal().policy().source().name(),
                 waves,
-                pause.filter(PauseGuard.Outcome::isKept).isPresent()
+                !holds.isEmpty()
                         ? Optional.of(
                                 new Estimate(
                                         Optional.empty(),
@@ -284,7 +282,7 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
                                 now),
                 situation.live().map(live -> live.rollout().id()),
                 replaces,
-                pause);
+                holds);
     }
 
     /** As the database counts them for a rollout that there is. */

@@ -3,9 +3,9 @@ package dev.myriarch.delivery.preview;
 import dev.myriarch.delivery.rollout.NewReference;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStore.RefChange;
-import dev.myriarch.delivery.rollout.controller.PauseGuard;
 import dev.myriarch.delivery.rollout.decision.Estimate;
 import dev.myriarch.fleet.assignment.AssignmentDryRun;
+import dev.myriarch.fleet.assignment.ChangeHold;
 import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.fleet.gitops.model.InventoryCoverage;
 import dev.myriarch.fleet.gitops.model.Issue;
@@ -109,6 +109,7 @@ public record Preview(
     /**
      * @param underWay a rollout of the fleet that is not over
      * @param replaces whether that one ends; else it comes first
+     * @param holds those for which the new rollout starts paused
      */
     public record PlannedRollout(
             String policy,
@@ -116,7 +117,7 @@ public record Preview(
             Optional<Estimate> estimate,
             Optional<RolloutId> underWay,
             boolean replaces,
-            Optional<PauseGuard.Outcome> pause) {
+            List<ChangeHold> holds) {
         public PlannedRollout {
             Objects.requireNonNull(policy, "policy");
             waves = List.copyOf(waves);

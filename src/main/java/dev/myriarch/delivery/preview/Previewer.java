@@ -11,7 +11,7 @@ import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.controller.Canaries;
-import dev.myriarch.delivery.rollout.controller.PauseGuard;
+import dev.myriarch.delivery.rollout.controller.HoldGuard;
 import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.RolloutViews;
@@ -177,7 +177,8 @@ public final class Previewer {
                 inventory.result(),
                 components.finish(),
                 HostVersionChange.between(active.get(), candidate),
-                new RolloutNotices(rollouts, candidate, fleets, clock.instant()).all());
+                new RolloutNotices(rollouts, dryRun.holds(), candidate, fleets, clock.instant())
+                        .all());
     }
 
     private List<PromotionOrder.Step> stages(
@@ -284,7 +285,7 @@ public final class Previewer {
                         new RolloutId(newId.get()),
                         dryRun.stopped(candidate, fleet.name(), assigned),
                         canaries,
-                        new PauseGuard(rollouts.store(), canaries.rendered())),
+                        HoldGuard.of(dryRun.holds().with(texts), rollouts.store(), candidate)),
                 members.touched(),
                 members.due(),
                 rollouts.views().candidates(fleet.name(), policy, members.touched().keySet()),

@@ -6,6 +6,7 @@ import dev.myriarch.delivery.preview.RolloutNotice.Kind;
 import dev.myriarch.delivery.rollout.OperatorOverride;
 import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.decision.Estimate.TargetGroup;
@@ -14,6 +15,8 @@ import dev.myriarch.delivery.rollout.plan.FreezeUpdates;
 import dev.myriarch.delivery.rollout.policy.StartTimes;
 import dev.myriarch.delivery.rollout.policy.StartTimes.StartTime;
 import dev.myriarch.delivery.rollout.policy.Zones;
+import dev.myriarch.fleet.assignment.ChangeHold;
+import dev.myriarch.fleet.assignment.HeldChanges;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Plural;
@@ -22,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Finds the {@link RolloutNotice}s of a revision.
@@ -29,16 +33,18 @@ import java.util.Optional;
  * @param fleets those in which the revision changes something
  */
 record RolloutNotices(
-        Previewer.Rollouts rollouts, Snapshot candidate, List<FleetChange> fleets, Instant now) {
+        Previewer.Rollouts rollouts,
+        HeldChanges holds,
+        Snapshot candidate,
+        List<FleetChange> fleets,
+        Instant now) {
     List<RolloutNotice> all() {
         List<RolloutNotice> notices = new ArrayList<>();
         for (FleetChange fleet : fleets) {
-            fleet.rollout()
-                    .flatMap(planned -> ofPause(fleet.name(), planned))
-                    .ifPresent(notices::add);
+            fleet.rollout().ifPresent(planned -> notices.addAll(ofHolds(fleet.name(), planned)));
         }
         for (Rollout live : rollouts.store().live()) {
-            ofVersionPause(live).ifPresent(notices::add);
+            notices.addAll(ofVersionHold(live));
             if (!isReplaced(live)) {
                 var view = RolloutView.of(live, List.of(), rollouts.surroundings().get());
                 FreezeUpdates.edited(view, candidate)
@@ -69,63 +75,74 @@ record RolloutNotices(
                 .isPresent();
     }
 
-    private static Optional<RolloutNotice> ofPause(String fleet, PlannedRollout planned) {
-        return planned.pause()
-                .map(outcome -> {
-                    OperatorPause pause = outcome.pause();
-                    if (!planned.replaces()
-                            && planned.underWay().equals(Optional.of(pause.rollout()))) {
-                        return notice(
-                                Kind.PAUSE_STAYS,
-                                fleet,
-                                pause,
-                                "this revision waits for the change");
-                    }
-                    return outcome.isKept()
-                            ? notice(
-                                    Kind.PAUSE_STAYS,
-                                    fleet,
-                                    pause,
-                                    "the new rollout starts paused, because it still has the change")
-                            : notice(
-                                    Kind.PAUSE_ENDS,
-                                    fleet,
-                                    pause,
-                                    "the new rollout starts without a pause, because it edits or undoes the change");
-                });
+    private List<RolloutNotice> ofHolds(String fleet, PlannedRollout planned) {
+        List<ChangeHold> awaited =
+                planned.underWay()
+                        .filter(_ -> !planned.replaces())
+                        .flatMap(rollouts.store()::find)
+                        .map(this::pausing)
+                        .orElse(List.of());
+        if (!awaited.isEmpty()) {
+            return notices(Kind.PAUSE_STAYS, fleet, awaited, "this revision waits for");
+        }
+        if (!planned.holds().isEmpty()) {
+            return notices(
+                    Kind.PAUSE_STAYS,
+                    fleet,
+                    planned.holds(),
+                    "the new rollout starts paused, because it still has");
+        }
+        // The outcome of a pin says what becomes of an undone change.
+        List<ChangeHold> fixed =
+                holds.store().open().stream()
+                        .filter(hold -> hold.fleet().equals(fleet) && hold.match().isMatching())
+                        .filter(hold -> hold.subject().stoppedRevision().isPresent())
+                        .filter(hold -> hold.stop().kind() != ChangeHold.Kind.UNDO)
+                        .collect(Collectors.toCollection(ArrayList::new));
+        holds.matching(candidate, fixed).forEach(still -> fixed.remove(still.hold()));
+        return notices(
+                Kind.PAUSE_ENDS,
+                fleet,
+                fixed,
+                "the new rollout starts without a pause, because it edits or undoes");
     }
 
-    private Optional<RolloutNotice> ofVersionPause(Rollout live) {
+    /** The open holds that a resume of the rollout would release. */
+    private List<ChangeHold> pausing(Rollout live) {
+        return holds.store().open().stream()
+                .filter(hold -> OperatorPause.isReleasedBy(live, hold))
+                .toList();
+    }
+
+    private List<RolloutNotice> ofVersionHold(Rollout live) {
         String fleet = live.change().fleet();
         boolean isGone = candidate.fleet(fleet).isEmpty();
         if (live.change().kind() != RolloutKind.VERSION || !(isGone || isReplaced(live))) {
-            return Optional.empty();
+            return List.of();
         }
-        return rollouts.store().openPauses(fleet, RolloutKind.VERSION).stream()
-                .filter(pause -> pause.rollout().equals(live.id()))
-                .findFirst()
-                .map(pause ->
-                        isGone
-                                ? notice(
-                                        Kind.PAUSE_STAYS,
-                                        fleet,
-                                        pause,
-                                        "in the next fleet of its agents, a rollout starts paused if it has the version")
-                                : notice(
-                                        Kind.PAUSE_ENDS,
-                                        fleet,
-                                        pause,
-                                        "the new version rolls out without a pause, and replaces that"));
+        return isGone
+                ? notices(
+                        Kind.PAUSE_STAYS,
+                        fleet,
+                        pausing(live),
+                        "in the next fleet of its agents, a rollout starts paused if it has")
+                : notices(
+                        Kind.PAUSE_ENDS,
+                        fleet,
+                        pausing(live),
+                        "the new version rolls out without a pause, and replaces");
     }
 
-    private static RolloutNotice notice(
-            Kind kind, String fleet, OperatorPause pause, String result) {
-        return new RolloutNotice(
-                kind,
-                fleet,
-                pause.rollout(),
-                "%s of rollout %s, which an operator %s"
-                        .formatted(result, pause.origin(), pause.text()));
+    private static List<RolloutNotice> notices(
+            Kind kind, String fleet, List<ChangeHold> holds, String result) {
+        return holds.stream()
+                .map(hold ->
+                        new RolloutNotice(
+                                kind,
+                                fleet,
+                                new RolloutId(hold.stop().rollout().orElse(hold.id())),
+                                result + " " + OperatorPause.change(hold)))
+                .toList();
     }
 
     /** Empty if no agent is left to start. */

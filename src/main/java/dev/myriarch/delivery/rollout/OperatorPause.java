@@ -1,38 +1,46 @@
 package dev.myriarch.delivery.rollout;
 
+import dev.myriarch.fleet.assignment.ChangeHold;
+import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ShortRevision;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * A pause that an operator has requested and not ended, or an operator's rollback of a commit's
- * configuration. It is read from the timeline, so it also counts if a replica of an earlier release
- * wrote it.
- *
- * @param rollout the one that is paused, or was when it ended
- * @param origin the one that the operator paused or rolled back, whose change the pause holds back
- * @param text such as {@code paused: looks wrong} or {@code rolled back}
+ * The pause of a rollout that only a person ends: one that an operator has asked for, or one for a
+ * {@link ChangeHold}. Pure.
  */
-public record OperatorPause(RolloutId rollout, String fleet, RolloutId origin, String text) {
-    /** The notes of the rollout that takes the pause over. */
-    public RolloutNotes addTo(RolloutNotes notes) {
-        return notes.withPause(
-                pause -> pause.withCarried(new PauseNotes.Carried(rollout, Optional.of(origin))));
-    }
+public final class OperatorPause {
+    private static final String PAUSE = "pause";
+    private static final int MAX_LISTED = 3;
 
-    private static Optional<RolloutId> originOf(Rollout rollout) {
-        return rollout.notes().pause().carried().flatMap(PauseNotes.Carried::origin);
-    }
+    private OperatorPause() {}
 
-    /** Whether an operator's pause, its own or an earlier rollout's, holds the rollout now. */
+    /** Whether the rollout has such a pause now. */
     public static boolean holds(Rollout rollout) {
         return rollout.state().status() == RolloutStatus.PAUSED
                 && StatusCause.OPERATOR_PAUSE.isOf(rollout);
     }
 
-    /** Whether it holds a rollout that took over an earlier pause or rollback. */
+    /** Whether it has one now, and has paused for the hold of an earlier stop. */
     public static boolean holdsCarried(Rollout rollout) {
-        return holds(rollout) && rollout.notes().pause().carried().isPresent();
+        PauseNotes notes = rollout.notes().pause();
+        return holds(rollout) && (notes.carried().isPresent() || !notes.holds().isEmpty());
+    }
+
+    /** Whether a resume of the rollout releases the hold: its own, or one that has paused it. */
+    public static boolean isReleasedBy(Rollout rollout, ChangeHold hold) {
+        PauseNotes notes = rollout.notes().pause();
+        return hold.stopped(rollout.id().uuid())
+                || notes.holds().contains(hold.id())
+                // Earlier releases name only the stopped rollout.
+                || notes.carried()
+                        .filter(each -> hold.stopped(each.origin().orElse(each.from()).uuid()))
+                        .isPresent();
     }
 
     /** Whether {@code rollout} has not started because it has the change of {@code origin}. */
@@ -42,6 +50,26 @@ public record OperatorPause(RolloutId rollout, String fleet, RolloutId origin, S
                 && originOf(rollout).equals(Optional.of(origin.id()));
     }
 
+    private static Optional<RolloutId> originOf(Rollout rollout) {
+        return rollout.notes().pause().carried().flatMap(PauseNotes.Carried::origin);
+    }
+
+    private static Optional<RolloutId> originOf(List<ChangeHold> holds) {
+        return holds.stream()
+                .flatMap(hold -> hold.stop().rollout().stream())
+                .findFirst()
+                .map(RolloutId::new);
+    }
+
+    /** The notes of a rollout that pauses for these holds. */
+    public static RolloutNotes naming(List<ChangeHold> holds, RolloutNotes notes) {
+        PauseNotes named = notes.pause().plusHolds(holds.stream().map(ChangeHold::id).toList());
+        return notes.withPause(_ ->
+                originOf(holds)
+                        .map(id -> named.withCarried(new PauseNotes.Carried(id, Optional.of(id))))
+                        .orElse(named));
+    }
+
     /** The rollout's status reason for a reader. Earlier releases need the ID in the stored one. */
     public static String shownReason(Rollout rollout) {
         return shown(rollout, rollout.state().reason());
@@ -49,25 +77,66 @@ public record OperatorPause(RolloutId rollout, String fleet, RolloutId origin, S
 
     /** The same for another text that quotes the status reason. */
     public static String shown(Rollout rollout, String reason) {
-        return originOf(rollout)
-                .map(origin ->
-                        reason.replace("the change of rollout " + origin, "an earlier change"))
-                .orElse(reason);
+        return originOf(rollout).isPresent()
+                ? reason.replaceAll("the change of rollout [0-9a-f-]{36}", "an earlier change")
+                : reason;
     }
 
-    /** The status reason of the rollout that takes the pause over. */
-    public String carriedReason() {
-        return "it still has the change of rollout %s, which an operator %s"
-                .formatted(origin, text);
+    /** The status reason of a rollout that pauses for these holds. */
+    public static String reason(List<ChangeHold> holds) {
+        int more = holds.size() - MAX_LISTED;
+        return holds.stream()
+                        .limit(MAX_LISTED)
+                        .map(hold ->
+                                (hold.stop().kind() == ChangeHold.Kind.RESTORE
+                                                ? "it may have "
+                                                : "it still has ")
+                                        + change(hold))
+                        .collect(Collectors.joining("; "))
+                + (more > 0 ? "; and " + Plural.of(more, "more held change") : "");
+    }
+
+    /** Such as {@code the change of rollout 019d…, which an operator paused: looks wrong}. */
+    public static String change(ChangeHold hold) {
+        ChangeHold.Stop stop = hold.stop();
+        String change =
+                stop.undoneCommit()
+                        .map(commit -> "the change of commit " + ShortRevision.of(commit))
+                        .or(() -> stop.rollout().map(id -> "the change of rollout " + id))
+                        .orElse("a change");
+        return switch (stop.kind()) {
+            case PAUSE, ABORT, ROLLBACK, UNDO -> change + ", which an operator " + action(stop);
+            case AUTOMATIC_ROLLBACK, FAILURE -> change + ", which " + action(stop);
+            case RESTORE -> "a change that " + action(stop);
+        };
+    }
+
+    private static String action(ChangeHold.Stop stop) {
+        return switch (stop.kind()) {
+                    case PAUSE -> "paused";
+                    case ABORT -> "aborted";
+                    case ROLLBACK -> "rolled back";
+                    case UNDO -> "undid";
+                    case AUTOMATIC_ROLLBACK -> "was rolled back automatically";
+                    case FAILURE -> "failed";
+                    case RESTORE -> "was stopped after the restored backup was made";
+                }
+                + (stop.reason().isEmpty() ? "" : ": " + stop.reason());
     }
 
     /** Marks the timeline entry of an operator's pause. */
     public static Value.Mapping details(String text) {
-        return Value.ofTexts(Map.of("pause", text));
+        return Value.ofTexts(Map.of(PAUSE, text));
     }
 
-    /** For the timeline of the rollout that takes the pause over. */
-    public Value.Mapping details() {
-        return Value.ofTexts(Map.of("pausedRollout", origin.toString(), "pause", text));
+    /** Marks the entry of a pause for holds. A leader of release 0.7.0 passes that pause on. */
+    public static Value.Mapping details(List<ChangeHold> holds) {
+        Map<String, String> details = new HashMap<>(Map.of(PAUSE, action(holds.getFirst().stop())));
+        originOf(holds).ifPresent(origin -> details.put("pausedRollout", origin.toString()));
+        return Value.ofTexts(details);
+    }
+
+    static boolean isOf(RolloutEvent entry) {
+        return entry.details().entries().containsKey(PAUSE);
     }
 }

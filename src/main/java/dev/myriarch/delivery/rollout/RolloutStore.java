@@ -94,12 +94,6 @@ public interface RolloutStore {
         }
     }
 
-    /**
-     * The pauses that a new configuration or version rollout of this fleet may have to keep, the
-     * newest first. They include those of other fleets, from which its agents may have come.
-     */
-    List<OperatorPause> openPauses(String fleet, RolloutKind kind);
-
     RolloutPage list(RolloutQuery query);
 
     /** Leaves out the same as {@link #liveBriefly}. */

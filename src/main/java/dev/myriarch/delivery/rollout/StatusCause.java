@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /** The code of a rollout's status reason, for the reasons that a decision depends on. */
 public enum StatusCause {
-    /** An operator has paused this rollout, or an earlier one whose change it still has. */
+    /** An operator has paused this rollout, or it has a held change. */
     OPERATOR_PAUSE,
     /** Git deleted or renamed the fleet of a paused rollout. */
     DELETED_WHILE_PAUSED;

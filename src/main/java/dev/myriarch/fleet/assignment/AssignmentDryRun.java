@@ -29,6 +29,7 @@ public final class AssignmentDryRun {
     private final RevisionCache revisions;
     private final FleetRenderer renderer;
     private final StoppedChanges stopped;
+    private final HeldChanges holds;
     private final MovedAgents moved;
     private final MaskingComparer masking;
     private final Function<Fleet, Optional<SemanticVersion>> versions;
@@ -59,6 +60,7 @@ public final class AssignmentDryRun {
         this.revisions = revisions;
         this.renderer = new FleetRenderer(agents, revisions);
         this.stopped = new StoppedChanges(agents, revisions);
+        this.holds = new HeldChanges(agents, revisions, configs);
         this.moved = new MovedAgents(agents, revisions, configs);
         this.masking = new MaskingComparer(configs);
         this.versions = versions;
@@ -192,6 +194,10 @@ public final class AssignmentDryRun {
     /** What a revision would render with for an agent, without the components that it has now. */
     public static RenderRequest.AgentContext context(Snapshot candidate, Agent agent) {
         return AgentFacts.of(candidate, agent).context(Optional.empty());
+    }
+
+    public HeldChanges holds() {
+        return holds;
     }
 
     /** As {@link StoppedChanges#among}. */

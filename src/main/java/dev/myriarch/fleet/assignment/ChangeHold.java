@@ -85,7 +85,11 @@ public record ChangeHold(
             String reason,
             Instant at,
             Optional<UUID> rollout,
-            Optional<String> undoneCommit) {}
+            Optional<String> undoneCommit) {
+        public Stop withReason(String other) {
+            return new Stop(kind, by, other, at, rollout, undoneCommit);
+        }
+    }
 
     /**
      * Whether Git still has the change, as the leader last found.
@@ -105,9 +109,16 @@ public record ChangeHold(
      */
     public record Release(String by, Instant at) {}
 
-    /** A new hold, which matches until it is compared. The same stop gives the same ID. */
+    /**
+     * A new hold, which matches until it is compared. The same stop gives the same ID. That of a
+     * failure depends only on its rollout, so the next rollout can name it in the same transaction.
+     */
     public static ChangeHold of(String fleet, Subject subject, Stop stop) {
-        String key = List.of(fleet, subject, stop.kind(), stop.at(), stop.rollout()).toString();
+        String key =
+                stop.kind() == Kind.FAILURE
+                        ? stop.rollout().toString()
+                        : List.of(fleet, subject, stop.kind(), stop.at(), stop.rollout())
+                                .toString();
         return new ChangeHold(
                 UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)),
                 fleet,

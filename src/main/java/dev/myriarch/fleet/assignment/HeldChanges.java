@@ -76,12 +76,26 @@ public final class HeldChanges {
                 hash -> Optional.ofNullable(texts.get(hash)).or(() -> configs.find(hash)));
     }
 
+    public FleetRevisions revisions(Snapshot evaluated, String fleet) {
+        return revisions.of(evaluated, fleet);
+    }
+
     public ChangeHoldStore store() {
         return revisions.store().holds();
     }
 
     /** The open holds whose change these moves would bring to a host, the oldest first. */
     public List<Held> compare(Snapshot evaluated, String fleet, List<Move> moves, Extent extent) {
+        return compare(evaluated, store().open(), fleet, moves, extent);
+    }
+
+    /** The same for these holds, which need not be stored yet. */
+    public List<Held> compare(
+            Snapshot evaluated,
+            List<ChangeHold> holds,
+            String fleet,
+            List<Move> moves,
+            Extent extent) {
         Map<AgentId, Move> changing = new LinkedHashMap<>();
         moves.stream()
                 .filter(move -> !move.running().equals(Optional.of(move.next())))
@@ -98,7 +112,7 @@ public final class HeldChanges {
                                                 move.running().map(this::stored),
                                                 () -> Optional.of(stored(move.next()))));
         AssignmentHistory history = revisions.before(evaluated).readingOnce();
-        return search(history, store().open(), changing::keySet, next, extent).stream()
+        return search(history, holds, changing::keySet, next, extent).stream()
                 .flatMap(search -> search.result(search.hold().match().isMatching()).stream())
                 .toList();
     }

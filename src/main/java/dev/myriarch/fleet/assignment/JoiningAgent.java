@@ -13,7 +13,6 @@ import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -66,9 +65,13 @@ record JoiningAgent(
                         membership,
                         history.of(fleet.name()),
                         origin);
-        Set<String> paused = history.state().get().paused();
-        if (paused.contains(fleet.name()) || paused.contains(origin.fleet())) {
-            choice = choice.whilePaused(membership, fleet.name(), origin);
+        RevisionStore.State state = history.state().get();
+        if (state.paused().contains(fleet.name()) || state.paused().contains(origin.fleet())) {
+            String why = "the rollout of a change to fleet %s is paused".formatted(fleet.name());
+            choice = choice.withholding(why, membership, origin);
+        } else if (state.isHeld(fleet.name()) || state.isHeld(origin.fleet())) {
+            String why = "a change to fleet %s is held".formatted(fleet.name());
+            choice = choice.withholding(why, membership, origin);
         }
         return choice.source() == RevisionChoice.Source.ACTIVE
                         && active.promoted(fleet.name()).isPresent()
@@ -166,7 +169,10 @@ record JoiningAgent(
                     Stream.of(before.fleet(), before.desiredFleet(), replaced)
                             .flatMap(Optional::stream)
                             .map(history::of)
-                            .anyMatch(each -> each.pin().isPresent() || !each.isAtRest());
+                            .anyMatch(each ->
+                                    each.pin().isPresent()
+                                            || !each.isAtRest()
+                                            || history.state().get().isHeld(each.fleet()));
             return isDuringChange ? Membership.MOVED_DURING_CHANGE : Membership.MOVED;
         }
         if (hasJoined) {

@@ -133,7 +133,7 @@ public final class RevisionCache {
         RevisionStore.State now = store.read();
         var then =
                 new RevisionStore.State(
-                        candidate.revision(), Instant.MAX, now.fleets(), now.paused());
+                        candidate.revision(), Instant.MAX, now.fleets(), now.paused(), now.held());
         return history(candidate, () -> then, pinsThen);
     }
 

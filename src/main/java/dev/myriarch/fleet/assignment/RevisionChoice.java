@@ -85,14 +85,14 @@ public record RevisionChoice(
     }
 
     /**
-     * Adjusts this choice for a paused rollout, so that a joining agent does not get its change.
+     * Adjusts this choice for a paused rollout or a matching {@link ChangeHold}, so that a joining
+     * agent does not get that change.
      */
-    RevisionChoice whilePaused(Membership agent, String fleet, FleetRevisions origin) {
+    RevisionChoice withholding(String why, Membership agent, FleetRevisions origin) {
         if (source != Source.ACTIVE || agent == Membership.CURRENT) {
             return this;
         }
-        String paused = "the rollout of a change to fleet %s is paused".formatted(fleet);
-        return agent == Membership.WAITING ? none(paused) : lastGood(origin, paused);
+        return agent == Membership.WAITING ? none(why) : lastGood(origin, why);
     }
 
     private static RevisionChoice lastGood(FleetRevisions origin, String why) {

@@ -18,14 +18,21 @@ public interface RevisionStore {
      * @param fleets with their {@link #pins}; a deleted fleet stays while another may take its
      *     place
      * @param paused the fleets in which the rollout of a commit is paused
+     * @param held the fleets that a matching {@link ChangeHold} of a configuration names
      */
     record State(
             String revision,
             Instant appliedAt,
             Map<String, FleetRevisions> fleets,
-            Set<String> paused) {
+            Set<String> paused,
+            Set<String> held) {
         public State(String revision, Instant appliedAt, Map<String, FleetRevisions> fleets) {
-            this(revision, appliedAt, fleets, Set.of());
+            this(revision, appliedAt, fleets, Set.of(), Set.of());
+        }
+
+        /** Whether Git may have a held change for the fleet, also under an earlier name. */
+        boolean isHeld(String fleet) {
+            return held.stream().anyMatch(of(fleet)::wasNamed);
         }
 
         public FleetRevisions of(String fleet) {

@@ -44,6 +44,7 @@ import dev.myriarch.fleet.agent.Description;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.assignment.AssignmentService;
 import dev.myriarch.fleet.assignment.FleetSource;
+import dev.myriarch.fleet.assignment.HeldChanges;
 import dev.myriarch.fleet.assignment.MaskingComparer;
 import dev.myriarch.fleet.assignment.MovedAgents;
 import dev.myriarch.fleet.assignment.StoppedChanges;
@@ -241,6 +242,10 @@ public final class VersionLab implements AutoCloseable {
                                         new AgentStorePg(database()),
                                         TestRevisions.cache(database(), clock)),
                                 new MaskingComparer(new RenderedConfigStorePg(database())),
+                                new HeldChanges(
+                                        new AgentStorePg(database()),
+                                        TestRevisions.cache(database(), clock),
+                                        new RenderedConfigStorePg(database())),
                                 new MovedAgents(
                                         new AgentStorePg(database()),
                                         TestRevisions.cache(database(), clock),

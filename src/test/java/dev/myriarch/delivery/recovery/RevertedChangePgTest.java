@@ -89,6 +89,7 @@ class RevertedChangePgTest {
         assertThat(lab.offers()).containsOnly("fixed");
 
         lab.commit("r6", "bad");
+        resumeIf(true);
         lab.finish();
         assertThat(lab.offers()).containsOnly("bad");
     }
@@ -128,7 +129,7 @@ class RevertedChangePgTest {
         lab.start(RevertLab.APPROVAL);
         for (int attempt = 0; attempt < 2; attempt++) {
             lab.commit("new-" + attempt, "new");
-            resumeIf(attempt > 0 && stop == OperatorAction.ROLLBACK && between.equals("good"));
+            resumeIf(attempt > 0);
             lab.apply();
             assertThat(lab.offers()).containsOnlyOnce("new");
             lab.act(stop, "user:1");
@@ -144,7 +145,7 @@ class RevertedChangePgTest {
                 fleet.previewer()
                         .of(lab.repository("new", "").snapshot("next"), _ -> Optional.empty());
         lab.commit("again", "new");
-        resumeIf(stop == OperatorAction.ROLLBACK);
+        resumeIf(true);
         lab.apply();
 
         assertThat(plan.fleets().getFirst().rollout().orElseThrow().waves())
@@ -168,7 +169,7 @@ class RevertedChangePgTest {
 
         lab.commit("r4", "new");
         lab.apply();
-        resumeIf(!isAborted);
+        resumeIf(true);
 
         assertThat(fleet.rollout().change().to()).isEqualTo("r4");
         assertThat(lab.status()).isEqualTo(RolloutStatus.WAITING_APPROVAL);
@@ -177,7 +178,7 @@ class RevertedChangePgTest {
         assertThat(lab.offers()).containsOnly("new");
     }
 
-    /** A change that an operator has rolled back returns paused. */
+    /** A held change returns paused. */
     private void resumeIf(boolean isPaused) {
         if (isPaused) {
             assertThat(lab.status()).isEqualTo(RolloutStatus.PAUSED);

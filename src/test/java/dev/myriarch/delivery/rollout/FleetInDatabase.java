@@ -48,6 +48,7 @@ import dev.myriarch.fleet.assignment.AssignmentService;
 import dev.myriarch.fleet.assignment.FleetComparison;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.HeldChanges;
 import dev.myriarch.fleet.assignment.KnownRejections;
 import dev.myriarch.fleet.assignment.MaskingComparer;
 import dev.myriarch.fleet.assignment.MovedAgents;
@@ -191,6 +192,7 @@ public final class FleetInDatabase implements AutoCloseable {
                         new CommitAuthorsPg(database, AuthorAliases.NONE),
                         new StoppedChanges(agents, revisions),
                         new MaskingComparer(new RenderedConfigStorePg(database)),
+                        new HeldChanges(agents, revisions, new RenderedConfigStorePg(database)),
                         new MovedAgents(agents, revisions, new RenderedConfigStorePg(database)),
                         database.equals(database())
                                 ? revisions
@@ -448,12 +450,14 @@ public final class FleetInDatabase implements AutoCloseable {
                                     (_, _) -> false,
                                     this::endedPins,
                                     assignment::reassign);
-                    reconciler.reconcilePins(
+                    Snapshot promoted =
                             promotions()
                                     .reconcile(
                                             active,
                                             each -> marks().reconcile(each, reconciler::record))
-                                    .orElseThrow());
+                                    .orElseThrow();
+                    runner.holds().reconcile(promoted);
+                    reconciler.reconcilePins(promoted);
                 });
         runner.configPlans().plan();
         runner.tick();

@@ -127,6 +127,8 @@ class JoiningPgTest {
 
         assertThat(offers(3)).containsExactly("good-host-3");
         assertThat(reason(3)).contains("last good revision r3");
+        act(OperatorAction.RESUME);
+        run();
         canary("bad");
         finish();
         assertThat(offers(0, 1, 2, 3)).allMatch(offer -> offer.startsWith("bad"));
@@ -508,7 +510,10 @@ class JoiningPgTest {
     /** The tables as the migration creates them. */
     private void forgetRevisions() {
         fleet.database()
-                .update("TRUNCATE fleet_revisions, kept_revisions, kept_files", Jdbc.Binder.NONE);
+                .update(
+                        "TRUNCATE fleet_revisions, kept_revisions, kept_files, change_holds",
+                        Jdbc.Binder.NONE);
+        fleet.database().update("UPDATE rollout_events SET is_recorded = false", Jdbc.Binder.NONE);
         fleet.database()
                 .update(
                         "UPDATE rollouts SET recorded_at = NULL, annotations = annotations - 'previousRevision'",

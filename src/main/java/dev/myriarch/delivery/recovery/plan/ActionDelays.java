@@ -3,6 +3,8 @@ package dev.myriarch.delivery.recovery.plan;
 import dev.myriarch.delivery.recovery.FleetContext;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.assignment.ChangeHold;
+import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
@@ -49,10 +51,13 @@ final class ActionDelays {
                 .findLive(fleet.name(), RolloutKind.CONFIG)
                 .ifPresent(_ -> delays.add("its unfinished rollout"));
         fleet.selfTelemetry().ifPresent(_ -> delays.add("exporter backlogs"));
-        if (context.rollouts().openPauses(fleet.name(), RolloutKind.CONFIG).stream()
-                .anyMatch(pause -> pause.fleet().equals(fleet.name()))) {
-            delays.add(
-                    "an operator to resume it, because an earlier change was paused or rolled back");
+        FleetRevisions revisions = context.revisions().of(active, fleet.name());
+        // An unpin releases the hold of the undo.
+        if (context.revisions().store().holds().open().stream()
+                .filter(hold -> hold.match().isMatching() && revisions.wasNamed(hold.fleet()))
+                .filter(hold -> !(hold.subject() instanceof ChangeHold.Version))
+                .anyMatch(hold -> hold.stop().kind() != ChangeHold.Kind.UNDO)) {
+            delays.add("an operator to resume it, because an earlier change is held");
         }
         return delays;
     }

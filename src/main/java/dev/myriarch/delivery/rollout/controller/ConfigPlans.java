@@ -79,7 +79,8 @@ public final class ConfigPlans {
         Set<String> fleets = fleetsToPlan(current.get());
         catchUpWaits.retain(fleets);
         withheld.keySet().retainAll(fleets);
-        cycle.run(fleets, fleet -> planConfigs(current.get(), fleet));
+        HoldGuard holds = planning.holds(current.get());
+        cycle.run(fleets, fleet -> planConfigs(current.get(), holds, fleet));
     }
 
     private Set<String> fleetsToPlan(Snapshot current) {
@@ -100,7 +101,7 @@ public final class ConfigPlans {
         return fleets;
     }
 
-    private void planConfigs(Snapshot current, String fleet) {
+    private void planConfigs(Snapshot current, HoldGuard holds, String fleet) {
         if (current.revisionOf(fleet).isEmpty()) {
             return;
         }
@@ -154,9 +155,12 @@ public final class ConfigPlans {
                             planning.nextId(),
                             stores.stopped().among(current, fleet, assigned(candidates)));
             Instant now = clock.instant();
-            FleetView view = new MissedChanges(stores).addTo(bare, current, now);
+            FleetView view =
+                    holds.withHeldCatchUps(
+                            new MissedChanges(stores).addTo(bare, current, now), now);
             Decision plan =
                     declared.map(found -> planOf(current, found, view, unverified))
+                            .map(each -> holds.apply(each, live, clock.instant()))
                             .orElseGet(() -> RolloutPlanner.planDeleted(view, clock.instant()));
             if (inParts(plan).stream()
                     .allMatch(part -> planning.write(part, RolloutRunner.GITOPS))) {
@@ -195,12 +199,8 @@ public final class ConfigPlans {
                                 view.live()
                                         .map(live -> stores.joiners().of(current, live.rollout()))
                                         .orElse(List.of()));
-        return planning.keepingPause(
-                gated(
-                        current,
-                        fleet,
-                        view,
-                        new MovedTargets(stores.moved(), current, view).flag(plan)));
+        return gated(
+                current, fleet, view, new MovedTargets(stores.moved(), current, view).flag(plan));
     }
 
     /** The agents of a fleet that the last {@link #plan} left waiting to catch up. */

@@ -100,7 +100,9 @@ public record JoinedTargets(List<RolloutTarget> targets, Map<ConfigHash, Rendere
 
     private static List<RolloutTarget> passedOn(
             Rollout next, List<RolloutTarget> targets, List<RolloutTarget> joined) {
-        Map<AgentId, RolloutTarget.Refs> earlier = PauseGuard.refsOf(joined);
+        Map<AgentId, RolloutTarget.Refs> earlier =
+                joined.stream()
+                        .collect(Collectors.toMap(RolloutTarget::agent, RolloutTarget::refs));
         return targets.stream()
                 .map(each -> {
                     RolloutTarget.Refs was = earlier.get(each.agent());

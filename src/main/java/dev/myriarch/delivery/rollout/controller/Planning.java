@@ -7,8 +7,8 @@ import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.RolloutView.Surroundings;
 import dev.myriarch.fleet.assignment.MovedAgents;
+import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.audit.AuditEvent;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -21,7 +21,6 @@ import java.util.function.Supplier;
 public final class Planning {
     private final RolloutRunner.Stores stores;
     private final DecisionWriter writer;
-    private final InstantSource clock;
     private final Supplier<Surroundings> surroundings;
     private final Supplier<UUID> newId;
     private final FleetGoals goals;
@@ -34,7 +33,6 @@ public final class Planning {
             Supplier<UUID> newId) {
         this.stores = stores;
         this.writer = writer;
-        this.clock = writer.clock();
         this.surroundings = surroundings;
         this.newId = newId;
         this.goals = new FleetGoals(stores, serverTimezone);
@@ -52,10 +50,8 @@ public final class Planning {
         return stores.moved();
     }
 
-    /** See {@link PauseGuard}. */
-    Decision keepingPause(Decision plan) {
-        return new PauseGuard(stores.rollouts(), stores.canaries().rendered())
-                .apply(plan, clock.instant());
+    HoldGuard holds(Snapshot current) {
+        return HoldGuard.of(stores.holds(), stores.rollouts(), current);
     }
 
     /** See {@link Canaries}. */

@@ -84,10 +84,11 @@ public final class RequestedRollouts {
      */
     public void followGit(Scope scope) {
         FleetView.Goal goal = planning.goals().goal(scope.active(), scope.fleet());
+        Decision plan = plan(planning.nextId(), scope, goal, Optional.empty());
         boolean _ =
                 planning.write(
-                        planning.keepingPause(
-                                plan(planning.nextId(), scope, goal, Optional.empty())),
+                        planning.holds(scope.active())
+                                .apply(plan, Optional.empty(), clock.instant()),
                         RolloutRunner.GITOPS);
     }
 

@@ -20,6 +20,7 @@ import dev.myriarch.delivery.rollout.engine.ActionRecord;
 import dev.myriarch.delivery.rollout.engine.ActionRules;
 import dev.myriarch.delivery.rollout.engine.RolloutDecider;
 import dev.myriarch.delivery.rollout.plan.FreezeUpdates;
+import dev.myriarch.fleet.assignment.HeldChanges;
 import dev.myriarch.fleet.assignment.MaskingComparer;
 import dev.myriarch.fleet.assignment.MovedAgents;
 import dev.myriarch.fleet.assignment.RevisionCache;
@@ -67,6 +68,7 @@ public final class RolloutRunner {
     private final DecisionWriter writer;
     private final Planning planning;
     private final ConfigPlans configPlans;
+    private final HoldReconciler holds;
 
     /** The stores that the runner reads and writes. */
     public record Stores(
@@ -76,6 +78,7 @@ public final class RolloutRunner {
             CommitAuthors authors,
             StoppedChanges stopped,
             MaskingComparer masking,
+            HeldChanges holds,
             MovedAgents moved,
             RevisionCache revisions,
             Rejections rejections,
@@ -132,6 +135,7 @@ public final class RolloutRunner {
         this.writer = new DecisionWriter(stores.decisions(), bus, dispatcher, clock);
         this.planning = new Planning(stores, writer, surroundings, serverTimezone, newId);
         this.configPlans = new ConfigPlans(snapshot, planning, clock);
+        this.holds = new HoldReconciler(stores, clock);
         this.reconciler =
                 new RolloutReconciler(
                         stores.views(),
@@ -145,6 +149,10 @@ public final class RolloutRunner {
 
     public Planning planning() {
         return planning;
+    }
+
+    public HoldReconciler holds() {
+        return holds;
     }
 
     public ConfigPlans configPlans() {

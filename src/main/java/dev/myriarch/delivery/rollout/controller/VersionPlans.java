@@ -274,7 +274,11 @@ public final class VersionPlans {
                 unplanned.add(fleet);
                 return;
             }
-            Decision decision = isDeleted ? plan : planning.keepingPause(gated(view, plan, now));
+            Decision decision =
+                    isDeleted
+                            ? plan
+                            : planning.holds(snapshot.current().orElseThrow())
+                                    .apply(gated(view, plan, now), live, now);
             if (planning.write(decision, goal.map(Goal::by).orElse(RolloutRunner.GITOPS))) {
                 decision.changes().stream()
                         .filter(Change.RecordPlannedTarget.class::isInstance)

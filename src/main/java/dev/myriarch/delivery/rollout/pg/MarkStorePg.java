@@ -5,8 +5,11 @@ import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.marks.FailureAcceptance;
 import dev.myriarch.delivery.rollout.marks.MarkStore;
+import dev.myriarch.fleet.assignment.ChangeHold;
+import dev.myriarch.fleet.assignment.ChangeHoldStore;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
+import dev.myriarch.fleet.assignment.pg.ChangeHoldsPg;
 import dev.myriarch.fleet.assignment.pg.FleetRevisionsPg;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.platform.audit.AuditEvent;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The rollouts and agents behind the marks of fleets. Thread-safe.
@@ -131,6 +135,7 @@ public record MarkStorePg(Database database, Function<Database, AuditLog> audit)
                 return false;
             }
             FleetRevisionsPg.write(transaction, List.of(next));
+            releaseHolds(new ChangeHoldsPg(transaction), next, accepted, record);
             for (Mark mark : regressions) {
                 RolloutId id = new RolloutId(mark.rollout());
                 List<RolloutChange> changes =
@@ -145,5 +150,20 @@ public record MarkStorePg(Database database, Function<Database, AuditLog> audit)
             audit.apply(transaction).record(record);
             return true;
         });
+    }
+
+    /** A check's hold ends when the last failure of its rollout is accepted. */
+    private static void releaseHolds(
+            ChangeHoldStore holds, FleetRevisions next, List<Mark> accepted, AuditEvent record) {
+        for (ChangeHold hold : holds.open()) {
+            Predicate<Mark> isOwn = mark -> hold.stopped(mark.rollout());
+            if (hold.stop().kind().isOfCheck()
+                    && accepted.stream().anyMatch(isOwn)
+                    && next.openMarks().stream().noneMatch(isOwn)) {
+                boolean _ =
+                        holds.release(
+                                hold.id(), new ChangeHold.Release(record.actor(), record.at()));
+            }
+        }
     }
 }

@@ -1,8 +1,15 @@
 package dev.myriarch.delivery.rollout.pg;
 
+import dev.myriarch.delivery.rollout.RolloutEvent;
+import dev.myriarch.fleet.assignment.ChangeHold;
+import dev.myriarch.fleet.assignment.pg.ChangeHoldsPg;
 import dev.myriarch.lib.db.Jdbc;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /** The offers in a restored backup, which would take hosts back in time, all at once. */
@@ -25,6 +32,8 @@ public final class OldOffersPg {
             WHERE id = ANY (ARRAY(%s AND id = ANY (?) ORDER BY id FOR NO KEY UPDATE))
             """
                     .formatted(AHEAD);
+
+    private static final String FLEETS = "SELECT name FROM gitops_objects WHERE kind = 'Fleet'";
 
     private static final String OFFERED =
             "SELECT id FROM agents WHERE desired_config_hash IS NOT NULL";
@@ -78,6 +87,39 @@ public final class OldOffersPg {
 
     public OldOffersPg(Jdbc jdbc) {
         this.jdbc = jdbc;
+    }
+
+    /**
+     * Gives each fleet a hold for the changes that were stopped after the backup. Repeating the
+     * call adds none, also after a release.
+     *
+     * @return the open ones
+     */
+    public List<ChangeHold> holdChanges(Instant restoredAt) {
+        var holds = new ChangeHoldsPg(jdbc);
+        Predicate<ChangeHold> isOfRestore = hold -> hold.stop().kind() == ChangeHold.Kind.RESTORE;
+        Set<String> held =
+                holds.all().stream()
+                        .filter(isOfRestore)
+                        .filter(hold ->
+                                hold.isOpen()
+                                        || hold.release().orElseThrow().at().isAfter(restoredAt))
+                        .map(ChangeHold::fleet)
+                        .collect(Collectors.toSet());
+        var stop =
+                new ChangeHold.Stop(
+                        ChangeHold.Kind.RESTORE,
+                        RolloutEvent.SYSTEM,
+                        "",
+                        restoredAt,
+                        Optional.empty(),
+                        Optional.empty());
+        for (String fleet : jdbc.list(FLEETS, Jdbc.Binder.NONE, row -> row.text("name"))) {
+            if (!held.contains(fleet)) {
+                holds.add(ChangeHold.of(fleet, new ChangeHold.AnyChange(), stop));
+            }
+        }
+        return holds.open().stream().filter(isOfRestore).toList();
     }
 
     /** Marks every desired configuration as coming from the backup. */

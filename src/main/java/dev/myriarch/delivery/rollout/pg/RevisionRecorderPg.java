@@ -67,7 +67,13 @@ public final class RevisionRecorderPg {
         }
     }
 
+    /** Also records the holds of those rollouts. */
     public static void record(Database transaction) {
+        recordRevisions(transaction);
+        HoldRecorderPg.record(transaction);
+    }
+
+    private static void recordRevisions(Database transaction) {
         List<Unrecorded> all = transaction.list(CLAIM, Jdbc.Binder.NONE, Unrecorded::new);
         if (all.isEmpty()) {
             return;

@@ -67,6 +67,7 @@ public final class RolloutNotesJson {
         STATUS_CAUSE("statusCause"),
         CARRIED_FROM("pauseCarriedFrom"),
         CARRIED_ORIGIN("pauseOrigin"),
+        HOLDS("holds"),
         PAUSING_FINDINGS("pausedForFindings"),
         CONFIG_GATE("configGate"),
         FREEZE_OVERRIDE("freezeOverride"),
@@ -201,6 +202,7 @@ public final class RolloutNotesJson {
                     object(Key.STATUS_CAUSE).flatMap(Reader::cause),
                     id(Key.CARRIED_FROM)
                             .map(from -> new PauseNotes.Carried(from, id(Key.CARRIED_ORIGIN))),
+                    json.texts(Key.HOLDS.stored).stream().map(UUID::fromString).toList(),
                     json.texts(Key.PAUSING_FINDINGS.stored),
                     object(Key.CONFIG_GATE).map(gate -> gate.texts("issues")).orElse(List.of()));
         }
@@ -341,6 +343,7 @@ public final class RolloutNotesJson {
                     .ifPresent(cause -> put(Key.STATUS_CAUSE, Value.ofTexts(cause)));
             text(Key.CARRIED_FROM, pause.carried().map(PauseNotes.Carried::from));
             text(Key.CARRIED_ORIGIN, pause.carried().flatMap(PauseNotes.Carried::origin));
+            texts(Key.HOLDS, pause.holds());
             texts(Key.PAUSING_FINDINGS, pause.findings());
             if (!pause.rejections().isEmpty()) {
                 mapping(Key.CONFIG_GATE, Map.of("issues", Value.ofTexts(pause.rejections())));

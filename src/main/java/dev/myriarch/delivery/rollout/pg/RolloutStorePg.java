@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.pg;
 
-import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutFailures;
 import dev.myriarch.delivery.rollout.RolloutId;
@@ -184,11 +183,6 @@ public final class RolloutStorePg implements RolloutStore {
                         rows.getFirst().agents(),
                         rows.getFirst().failed(),
                         rows.stream().flatMap(each -> each.hosts().stream()).toList());
-    }
-
-    @Override
-    public List<OperatorPause> openPauses(String fleet, RolloutKind kind) {
-        return OperatorPausesPg.open(database, fleet, kind);
     }
 
     @Override

@@ -211,6 +211,9 @@ public final class CatchUpRules {
             if (BacklogRules.isRevert(goal, missed.target())) {
                 return Optional.empty();
             }
+            if (view.catchUp().held().contains(agent.id())) {
+                return Optional.of(agent.link().online() ? Code.OTHER_ROLLOUT : Code.OFFLINE);
+            }
             Optional<Code> closed = startTime(agent).obstacle();
             if (!agent.link().online()) {
                 // It would apply an offer whenever it connects.
@@ -235,7 +238,8 @@ public final class CatchUpRules {
 
         private boolean needsRollout(AgentView agent, Code obstacle) {
             return switch (obstacle) {
-                case FREEZE -> true;
+                // The rollout of a held change starts paused.
+                case FREEZE, OTHER_ROLLOUT -> true;
                 case BACKLOG -> !backlog(agent).orElseThrow().isUnknown();
                 case CONCURRENCY -> goal.policy().gates().oneAtATime();
                 default -> false;

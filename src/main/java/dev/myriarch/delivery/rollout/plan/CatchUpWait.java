@@ -29,6 +29,7 @@ public record CatchUpWait(AgentId agent, String host, Waiting.Code code, Optiona
             case BACKLOG -> "a restart could lose its queued data";
             case CONCURRENCY -> "the policy limits how many hosts change at once";
             case SITE_LIMIT -> "the policy limits how many hosts of its site change at once";
+            case OTHER_ROLLOUT -> "it would get a held change";
             case OPERATOR ->
                     "it has moved in, and keeps its previous configuration until the pin ends";
             default -> throw new IllegalStateException("no catch-up waits for " + code);

@@ -10,33 +10,40 @@ import dev.myriarch.delivery.rollout.StatusCause;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.fleet.assignment.ChangeHold;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes the rollout that a plan creates start with an operator's earlier pause. Pure. */
+/** Adds to a plan the pause of a rollout for {@link ChangeHold}s. Pure. */
 public final class PausedStart {
     private PausedStart() {}
 
     /**
      * If the plan already pauses the rollout for a rejected configuration, the reason names both
      * causes, because one resume ends both.
+     *
+     * @param rollout one that the plan creates, or a live one that is not paused
+     * @param holds empty to leave the plan as it is
      */
-    public static Decision of(Decision plan, Rollout created, OperatorPause pause, Instant now) {
+    public static Decision of(Decision plan, Rollout rollout, List<ChangeHold> holds, Instant now) {
+        if (holds.isEmpty()) {
+            return plan;
+        }
         List<Change> changes = new ArrayList<>();
         List<RolloutChange> writes = new ArrayList<>();
         for (Change change : plan.changes()) {
-            if (change instanceof Change.OfRollout of && of.rollout().equals(created.id())) {
+            if (change instanceof Change.OfRollout of && of.rollout().equals(rollout.id())) {
                 writes.addAll(of.changes());
             } else {
                 changes.add(change);
             }
         }
-        String text = pause.carriedReason();
+        String text = OperatorPause.reason(holds);
         String reason = text;
-        RolloutStatus status = created.state().status();
-        RolloutNotes notes = created.notes();
+        RolloutStatus status = rollout.state().status();
+        RolloutNotes notes = rollout.notes();
         for (RolloutChange write : writes) {
             if (write instanceof RolloutChange.SetStatus set) {
                 status = set.next();
@@ -49,9 +56,10 @@ public final class PausedStart {
         writes.add(
                 new RolloutChange.SetProgress(
                         RolloutStatus.PAUSED,
-                        0,
+                        rollout.state().currentWave(),
                         Optional.empty(),
-                        StatusCause.OPERATOR_PAUSE.addTo(pause.addTo(notes), reason)));
+                        StatusCause.OPERATOR_PAUSE.addTo(
+                                OperatorPause.naming(holds, notes), reason)));
         writes.add(
                 new RolloutChange.AddEvent(
                         new RolloutEvent(
@@ -62,11 +70,11 @@ public final class PausedStart {
                                 Optional.empty(),
                                 "system",
                                 text,
-                                pause.details())));
-        changes.add(new Change.OfRollout(created.id(), created.state().updatedAt(), writes));
+                                OperatorPause.details(holds))));
+        changes.add(new Change.OfRollout(rollout.id(), rollout.state().updatedAt(), writes));
         List<Effect> effects = new ArrayList<>(plan.effects());
         if (status != RolloutStatus.PAUSED) {
-            effects.add(new Effect.Notify(created.id(), "rollout.paused", text));
+            effects.add(new Effect.Notify(rollout.id(), "rollout.paused", text));
         }
         return new Decision(changes, effects, plan.wakeAt(), plan.reason());
     }

@@ -4,11 +4,13 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutEvent;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetReason;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.fleet.assignment.ChangeHold;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +38,26 @@ public final class RestoredRollouts {
                         || (kind == RolloutKind.SECRETS && !status.isStopped())
                 ? Optional.of(RolloutStatus.SUPERSEDED)
                 : Optional.empty();
+    }
+
+    /**
+     * Pauses the rollout of a commit, which an operator may have stopped after the backup.
+     *
+     * @param holds those of the restore
+     */
+    public static Optional<Decision> pause(Rollout rollout, List<ChangeHold> holds, Instant now) {
+        List<ChangeHold> own =
+                holds.stream()
+                        .filter(each -> each.fleet().equals(rollout.change().fleet()))
+                        .toList();
+        boolean pauses =
+                !own.isEmpty()
+                        && rollout.change().kind() == RolloutKind.CONFIG
+                        && rollout.purpose() == RolloutPurpose.CHANGE
+                        && !rollout.state().status().isStopped()
+                        && rollout.state().status() != RolloutStatus.ROLLING_BACK;
+        Decision nothing = Decision.nothing(Optional.empty(), "");
+        return pauses ? Optional.of(PausedStart.of(nothing, rollout, own, now)) : Optional.empty();
     }
 
     public static Decision decision(

@@ -84,7 +84,8 @@ public final class FleetRevisionsPg {
         return read;
     }
 
-    static Map<String, FleetRevisions> read(Jdbc jdbc, List<String> fleets, Map<String, Pin> pins) {
+    public static Map<String, FleetRevisions> read(
+            Jdbc jdbc, List<String> fleets, Map<String, Pin> pins) {
         return withMarks(
                 jdbc,
                 "WHERE fleet = ANY ((SELECT ?)::text[])",

@@ -1,6 +1,7 @@
 package dev.myriarch.fleet.assignment.pg;
 
 import dev.myriarch.fleet.agent.pg.RestoredOfferSql;
+import dev.myriarch.fleet.assignment.ChangeHold;
 import dev.myriarch.fleet.assignment.ChangeHoldStore;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Pin;
@@ -43,15 +44,23 @@ public final class RevisionStorePg implements RevisionStore {
     public static final String UNRECORDED =
             "kind = 'config' AND purpose <> 'restart' AND recorded_at IS DISTINCT FROM updated_at";
 
+    /** As the index {@code rollout_events_unrecorded} has it. */
+    public static final String UNRECORDED_EVENTS =
+            "NOT is_recorded AND type IN ('created', 'paused', 'aborted', 'rolling_back', 'superseded', 'resumed', 'retried')";
+
+    /** A hold that the leader has yet to compare with the applied revision counts as matching. */
     private static final String STATUS =
             """
             SELECT applied_revision, applied_at, (SELECT min(created_at) FROM rollouts WHERE %s) IS NOT NULL
+              OR (SELECT min(id) FROM rollout_events WHERE %s) IS NOT NULL
               OR EXISTS (SELECT FROM fleet_baselines WHERE good_revision <> recorded_revision) AS unrecorded,
               to_json(ARRAY(SELECT fleet FROM rollouts
-                WHERE kind = 'config' AND status = 'paused' AND purpose = 'change'))::text AS paused
+                WHERE kind = 'config' AND status = 'paused' AND purpose = 'change'))::text AS paused,
+              to_json(ARRAY(SELECT fleet FROM change_holds WHERE released_at IS NULL AND version IS NULL
+                AND (is_matching OR checked_revision <> applied_revision)))::text AS held
             FROM gitops_status
             """
-                    .formatted(UNRECORDED);
+                    .formatted(UNRECORDED, UNRECORDED_EVENTS);
 
     private static final String SETTLED =
             """
@@ -158,7 +167,11 @@ public final class RevisionStorePg implements RevisionStore {
     }
 
     private record Status(
-            String revision, Instant appliedAt, boolean unrecorded, Set<String> paused) {}
+            String revision,
+            Instant appliedAt,
+            boolean unrecorded,
+            Set<String> paused,
+            Set<String> held) {}
 
     private static Status status(Jdbc jdbc, String locking) {
         Jdbc.RowMapper<Status> mapper =
@@ -167,7 +180,8 @@ public final class RevisionStorePg implements RevisionStore {
                                 row.optionalText("applied_revision").orElse(""),
                                 row.optionalInstant("applied_at").orElse(Instant.EPOCH),
                                 row.bool("unrecorded"),
-                                Set.copyOf(Json.read(row.text("paused")).textsOrEmpty()));
+                                Set.copyOf(Json.read(row.text("paused")).textsOrEmpty()),
+                                Set.copyOf(Json.read(row.text("held")).textsOrEmpty()));
         return jdbc.one(STATUS + locking, Jdbc.Binder.NONE, mapper).orElseThrow();
     }
 
@@ -178,7 +192,8 @@ public final class RevisionStorePg implements RevisionStore {
                 status.revision(),
                 status.appliedAt(),
                 FleetRevisionsPg.read(database, entries),
-                status.paused());
+                status.paused(),
+                status.held());
     }
 
     @Override
@@ -190,14 +205,13 @@ public final class RevisionStorePg implements RevisionStore {
 
     private Status recordedStatus() {
         Status status = status(database, "");
-        if (status.unrecorded()) {
-            boolean _ =
-                    database.inTransaction(transaction -> {
-                        recorder.accept(transaction);
-                        return true;
-                    });
+        if (!status.unrecorded()) {
+            return status;
         }
-        return status;
+        return database.inTransaction(transaction -> {
+            recorder.accept(transaction);
+            return status(transaction, "");
+        });
     }
 
     @Override
@@ -243,6 +257,15 @@ public final class RevisionStorePg implements RevisionStore {
                             .filter(pin -> !pin.equals(pins.get(pin.fleet())))
                             .toList();
             changedPins.forEach(pin -> FleetRevisionsPg.write(transaction, pin, actor, now));
+            if (!actor.equals("gitops")) {
+                for (Pin pin : changedPins) {
+                    releaseIfUnpinned(
+                            transaction,
+                            read.of(pin.fleet()),
+                            pin,
+                            new ChangeHold.Release(actor, now));
+                }
+            }
             KeptRevisionsPg.keepApplied(transaction, read.revision());
             // A pin can change while the leader still plans the revision before the applied one.
             if (changedPins.isEmpty()) {
@@ -251,6 +274,22 @@ public final class RevisionStorePg implements RevisionStore {
             records.forEach(audit.apply(transaction)::record);
             return true;
         });
+    }
+
+    /** An unpin releases the holds of the undos that the pin stood for. */
+    private static void releaseIfUnpinned(
+            Jdbc transaction, FleetRevisions fleet, Pin pin, ChangeHold.Release release) {
+        if (pin.state() != Pin.State.RELEASING) {
+            return;
+        }
+        ChangeHoldStore holds = new ChangeHoldsPg(transaction);
+        for (ChangeHold hold : holds.open()) {
+            if (hold.stop().kind() == ChangeHold.Kind.UNDO
+                    && fleet.wasNamed(hold.fleet())
+                    && !hold.stop().at().isBefore(pin.reverted().at())) {
+                boolean _ = holds.release(hold.id(), release);
+            }
+        }
     }
 
     @Override

@@ -23,11 +23,13 @@ import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.RolloutView.Surroundings;
+import dev.myriarch.fleet.assignment.ChangeHold;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.DisconnectCause;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -80,8 +82,16 @@ class OperatorActionsTest {
     @Test
     void aLogMessageInAFindingDoesNotPassForAnOperatorsPause() {
         Rollout paused = failedCanary().view(_ -> true).rollout();
-        OperatorPause inherited = new OperatorPause(paused.id(), "a", paused.id(), "paused");
-        String reason = "logs a new error: x; " + inherited.carriedReason();
+        var stop =
+                new ChangeHold.Stop(
+                        ChangeHold.Kind.PAUSE,
+                        "user:1",
+                        "",
+                        RolloutLab.START,
+                        Optional.of(paused.id().uuid()),
+                        Optional.empty());
+        List<ChangeHold> holds = List.of(ChangeHold.of("a", new ChangeHold.AnyChange(), stop));
+        String reason = "logs a new error: x; " + OperatorPause.reason(holds);
         Rollout.State state =
                 new Rollout.State(
                         RolloutStatus.PAUSED,
@@ -99,7 +109,7 @@ class OperatorActionsTest {
                                         paused.change(),
                                         paused.request(),
                                         paused.policy(),
-                                        inherited.addTo(paused.notes()),
+                                        OperatorPause.naming(holds, paused.notes()),
                                         state,
                                         paused.waves(),
                                         paused.analysis())))

@@ -53,6 +53,7 @@ class RolloutNotesJsonTest {
              "carriedApprovalWave": 2, "newReferences": {"${env:A}": 1, "${env:B}": 3},
              "statusCause": {"code": "operatorPause", "reason": "paused by ada"},
              "pauseCarriedFrom": "%s", "pauseOrigin": "%s", "pausedForFindings": ["f1"],
+             "holds": ["00000000-0000-0001-0000-000000000002"],
              "configGate": {"by": "user:4", "at": "2027-01-02T03:04:05Z", "reason": "known"},
              "freezeOverride": {"by": "user:5", "at": "2027-01-02T03:04:05Z", "reason": ""},
              "backlogOverride": {"by": "user:6", "at": "2027-01-02T03:04:05Z", "reason": ""},
@@ -117,6 +118,7 @@ class RolloutNotesJsonTest {
                         PauseNotes.NONE
                                 .withCause(StatusCause.OPERATOR_PAUSE, "paused by ada")
                                 .withCarried(new PauseNotes.Carried(first, Optional.of(second)))
+                                .plusHolds(List.of(new UUID(1, 2)))
                                 .withFindings(List.of("f1")));
         assertThat(notes.overrides())
                 .isEqualTo(

@@ -9,8 +9,10 @@ import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.RolloutViews;
+import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.assignment.FleetRenderer;
+import dev.myriarch.fleet.assignment.HeldChanges;
 import dev.myriarch.fleet.assignment.MaskingComparer;
 import dev.myriarch.fleet.assignment.MovedAgents;
 import dev.myriarch.fleet.assignment.RevisionCache;
@@ -18,10 +20,12 @@ import dev.myriarch.fleet.assignment.StoppedChanges;
 import dev.myriarch.fleet.dataflow.FlowStore;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.fleet.gitops.sync.GitopsStore;
+import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ServerAvailability;
 import dev.myriarch.testing.DirectBus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,6 +39,14 @@ record Services(
         StoppedChanges stopped,
         Canaries canaries,
         AnalysisRounds rounds) {
+    /** The model stores no holds, so no agent is compared with one. */
+    private static final class NoAgents {
+        @SuppressWarnings("unused") // PartialStore calls it.
+        List<Agent> findBriefly(Collection<AgentId> ids) {
+            return List.of();
+        }
+    }
+
     static Services of(World world) {
         StoreAdapter stores = new StoreAdapter(world);
         AgentStore agents = PartialStore.of(AgentStore.class, stores);
@@ -56,6 +68,10 @@ record Services(
                                 new SimulatedAuthors(world),
                                 stopped,
                                 new MaskingComparer(stores::config),
+                                new HeldChanges(
+                                        PartialStore.of(AgentStore.class, new NoAgents()),
+                                        revisions,
+                                        stores::config),
                                 new MovedAgents(agents, revisions, stores::config),
                                 revisions,
                                 (_, _, _) -> List.of(),

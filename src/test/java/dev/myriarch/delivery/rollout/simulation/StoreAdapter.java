@@ -3,7 +3,6 @@ package dev.myriarch.delivery.rollout.simulation;
 import dev.myriarch.delivery.recovery.EarlierRevision;
 import dev.myriarch.delivery.recovery.RevertStore;
 import dev.myriarch.delivery.rollout.KeptRollout;
-import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -113,6 +112,10 @@ record StoreAdapter(World world) implements DecisionStore, RevertStore {
         return world.store().find(id).map(KeptRollout::rollout);
     }
 
+    List<Rollout> live() {
+        return world.store().live().stream().map(KeptRollout::rollout).toList();
+    }
+
     Optional<Rollout> findLive(String fleet, RolloutKind kind) {
         return live(fleet, kind, world.surroundings()).map(RolloutView::rollout);
     }
@@ -126,11 +129,6 @@ record StoreAdapter(World world) implements DecisionStore, RevertStore {
     List<FleetView.Candidate> candidates(
             String fleet, PolicySnapshot policy, Collection<AgentId> ids) {
         return world.store().candidates(fleet, row -> ids.contains(row.id()));
-    }
-
-    /** The model has no timeline. The week simulation checks that pauses outlast rollouts. */
-    List<OperatorPause> openPauses(String fleet, RolloutKind kind) {
-        return List.of();
     }
 
     Set<AgentId> unapproved(String fleet, RolloutKind kind, List<AgentId> ids) {
