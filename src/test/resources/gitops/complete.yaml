@@ -32,7 +32,7 @@ spec:
   remove: ["exporters::debug"]
   steps:
     logs:
-      - {use: parse-json@1, name: inner, when: "[[ true ]]", before: mask, source: app, where: a=b, with: {field: msg}}
+      - {use: parse-json@1, name: inner, when: "[[ true ]]", before: mask, source: app, where: a=b, with: {field: msg}, hostSecrets: true}
       - {processor: transform/ours}
 ---
 apiVersion: myriarch.dev/v1alpha1

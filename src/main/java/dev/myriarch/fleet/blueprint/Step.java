@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  *
  * @param name unique in its pipeline; without {@code use}, the ID of the processor to run
  * @param inputs the entries of {@code with}, and {@code source} and {@code where}
+ * @param hostSecrets whether the entry's secrets are host secrets instead of variables
  * @param before the name of an inherited step
  */
 public record Step(
@@ -24,6 +25,7 @@ public record Step(
         String name,
         Optional<Use> use,
         Map<String, Argument> inputs,
+        boolean hostSecrets,
         Optional<Template> when,
         Optional<String> before,
         Origin origin) {

@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Turns a step's values into settings, with the templates that {@code myrctl add} pastes. Values
- * enter them as data or quoted, and the templates see no agent. Thread-safe.
+ * Turns a step's values into settings, with the templates of its entry. Values enter them as data
+ * or quoted, and the templates see no agent. Thread-safe.
  */
 final class StepGenerator {
     private static final int MAX_CACHED = 128;
@@ -37,7 +37,7 @@ final class StepGenerator {
 
     private record Request(
             Optional<Step.Use> use,
-            String name,
+            InstanceName name,
             Map<String, Value> values,
             Optional<String> fromSource) {}
 
@@ -51,7 +51,12 @@ final class StepGenerator {
             Map<String, Value> values,
             Optional<String> fromSource,
             List<Finding> findings) {
-        var request = new Request(step.use(), step.name(), values, fromSource);
+        var request =
+                new Request(
+                        step.use(),
+                        new InstanceName(step.name(), step.hostSecrets()),
+                        values,
+                        fromSource);
         Value known = cache.get(request);
         if (known != null) {
             return Optional.of(known);
@@ -79,7 +84,7 @@ final class StepGenerator {
     }
 
     private static Value generate(CatalogueEntry entry, Request request, List<Finding> problems) {
-        var name = new InstanceName(request.name());
+        InstanceName name = request.name();
         var masking = MaskTemplate.ofStep(entry, name, request.values());
         Map<String, Value> parameters = new LinkedHashMap<>();
         request.values().forEach((key, value) -> parameters.put(name.parameter(key), value));

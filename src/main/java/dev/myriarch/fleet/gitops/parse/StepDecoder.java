@@ -55,7 +55,7 @@ record StepDecoder(Issues issues) {
         if (view.has("use")) {
             return use(view).flatMap(use -> entryStep(pipeline, view, use));
         }
-        for (String field : List.of("name", "source", "where", "with")) {
+        for (String field : List.of("name", "source", "where", "with", "hostSecrets")) {
             if (view.has(field)) {
                 return invalid(
                         view.at(field),
@@ -68,6 +68,7 @@ record StepDecoder(Issues issues) {
                         view.text("processor", ""),
                         Optional.empty(),
                         Map.of(),
+                        false,
                         BlueprintDecoder.when(view, issues),
                         view.text("before"),
                         view.origin()));
@@ -130,6 +131,7 @@ record StepDecoder(Issues issues) {
                         name,
                         Optional.of(use),
                         inputs,
+                        view.flag("hostSecrets", false),
                         BlueprintDecoder.when(view, issues),
                         view.text("before"),
                         view.origin());

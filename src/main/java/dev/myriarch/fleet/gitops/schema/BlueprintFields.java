@@ -153,7 +153,11 @@ final class BlueprintFields {
                             optional(
                                     "with",
                                     FREE,
-                                    "Arguments of the entry; myrctl add step ENTRY lists them."))
+                                    "Arguments of the entry; myrctl add step ENTRY lists them."),
+                            optional(
+                                    "hostSecrets",
+                                    BOOL,
+                                    "Reads the entry's secret, such as the key of mask for metrics, from a host secret instead of a variable."))
                     .exactlyOne("use", "processor");
 
     static final ObjectType SOURCE = reference("log-files");

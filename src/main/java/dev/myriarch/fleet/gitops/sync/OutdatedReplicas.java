@@ -3,12 +3,14 @@ package dev.myriarch.fleet.gitops.sync;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.Reference;
+import dev.myriarch.fleet.blueprint.Step;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.domain.IssueCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Keeps a revision waiting that a running replica of release 0.7 cannot parse. That replica would
@@ -23,8 +25,12 @@ final class OutdatedReplicas {
     static Optional<Issue> objection(Snapshot candidate, Supplier<List<String>> replicas) {
         Optional<Origin> first =
                 candidate.blueprints().all().stream()
-                        .flatMap(
-                                blueprint -> blueprint.references().stream().map(Reference::origin))
+                        .flatMap(blueprint ->
+                                Stream.concat(
+                                        blueprint.references().stream().map(Reference::origin),
+                                        blueprint.steps().stream()
+                                                .filter(Step::hostSecrets)
+                                                .map(Step::origin)))
                         .findFirst();
         List<String> outdated = first.isPresent() ? replicas.get() : List.of();
         return first.filter(_ -> !outdated.isEmpty())
