@@ -1,5 +1,6 @@
 /**
- * Writes into a blueprint's file. Start with {@link BlueprintFileEdit} and {@link StepFileEdit}.
+ * Writes into a blueprint's file. Start with {@link BlueprintFileEdit}, {@link StepFileEdit} and
+ * {@link ReferenceFileEdit}.
  */
 @NullMarked
 package dev.myriarch.delivery.edit.blueprint;
