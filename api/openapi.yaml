@@ -6860,7 +6860,7 @@ components:
           description: Values as for myrctl add --param
           additionalProperties: {type: string, maxLength: 4096}
         pipelines: {type: array, items: {type: string}, description: As for myrctl add --pipeline}
-        asStep: {type: boolean, description: Previews myrctl add step instead of a fragment}
+        asStep: {type: boolean, description: "As myrctl add step: refuses an entry that is no step"}
     CataloguePreview:
       type: object
       required: [command, blueprint, file, fleets, pipelines, needs, notes, yaml, issues]

@@ -190,6 +190,41 @@ async function metricsAndSpans() {
   await commit('more-steps');
 }
 
+/** Both edits are taken back, so that the saved configuration stays the previewed one. */
+async function changeAndRemoveSavedDestinations() {
+  await open({ Pipeline: 'logs' });
+  const exporters = page.getByRole('list', { name: 'Exporters' });
+  const route = exporters.getByRole('listitem').filter({ hasText: 'OTLP over HTTP' });
+  await route.locator('summary').press('Enter');
+  await press('Settings', route);
+  assert.equal(await route.getByLabel('endpoint', { exact: true }).inputValue(), `${BACKEND}/second`);
+  await route.getByRole('checkbox', { name: 'logs', exact: true, checked: true }).waitFor();
+  await fill({ minSeverity: 'any', whenFull: 'block' }, route);
+  await examine(page, 'edit-saved-destination');
+  await press('Apply', route);
+  await see('otlp_http/otlp-http', route.locator('summary'));
+  assert.equal(await route.getByLabel('minSeverity', { exact: true }).inputValue(), 'any');
+
+  const counter = exporters.getByRole('listitem').filter({ hasText: 'Count logs' });
+  await counter.locator('summary').press('Enter');
+  await press('Remove count-logs from all pipelines', counter);
+  await counter.waitFor({ state: 'hidden' });
+
+  await press('Review and save');
+  await see(/^-.*minSeverity: ERROR/, dialog);
+  await see(/^-.*use: count-logs/, dialog);
+  assert.match(
+    await dialog.getByLabel('Commit message').inputValue(),
+    /change minSeverity, whenFull of the destination otlp-http.*Remove the destination count-logs/s,
+  );
+  await examine(page, 'edit-review-destination');
+  await page.keyboard.press('Escape');
+  await press(/^Undo/);
+  await counter.waitFor();
+  await press(/^Undo/);
+  await see('None. No file is written until you save.');
+}
+
 async function containerLogs() {
   await open({ Fleet: 'kubernetes-node' });
   await load('{"level":"warn","msg":"slow"}', { Container: 'cart' });
@@ -229,6 +264,7 @@ try {
   await changeParseAndSample();
   await routeAndCount();
   await metricsAndSpans();
+  await changeAndRemoveSavedDestinations();
   await containerLogs();
   await page.goto(IMPORTED_URL);
   await importedPipeline();

@@ -18,4 +18,4 @@ spec:
       # Low memory and bandwidth at the edge.
       parameters:
         memoryLimitPercent: 25
-        metricsInterval: 60s
+        hostmetricsInterval: 60s

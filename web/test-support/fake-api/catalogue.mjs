@@ -47,7 +47,7 @@ export const fakeCataloguePreview = {
   pipelines: ['logs'],
   needs: ['Read access to the files.'],
   notes: [],
-  yaml: 'fragments:\n  - name: log-files\n',
+  yaml: 'sources:\n  - use: log-files\n',
   host: 'edge-001',
   diff: '@@ -1 +1,2 @@\n receivers:\n+  file_log/log-files:\n',
   issues: [],

@@ -1,7 +1,8 @@
 # Lines of a log file reach the gateway with their path and environment: see golden/log-files.yaml.
 sample: linux-edge
 parameters:
-  logPaths: [/var/log/shop/*.log]
+  filesEnabled: true
+  filesInclude: [/var/log/shop/*.log]
 input:
   - receiver: file_log/files
     path: /var/log/shop/checkout.log

@@ -118,7 +118,6 @@ function requestOf(entry: CatalogueEntry, fleet: string, { name, pipelines, valu
     fleet,
     parameters,
     pipelines: pipelines.split(/[\s,]+/).filter(Boolean),
-    ...(entry.step && { asStep: true }),
     ...(name.trim() && { name: name.trim() }),
   };
 }

@@ -11,6 +11,12 @@ import { Endpoint, Processor, StepButton } from './Steps';
 import type { Draft, EditState, Step } from './types';
 import type { YamlPlace } from './YamlDialog';
 
+/** A route puts a connector in the exporter's place, and the destination's form must stay open. */
+function keyOf(step: Step, all: Step[]): string {
+  const isFirst = all.find((each) => each.reference === step.reference) === step;
+  return step.reference && isFirst ? `reference ${step.reference}` : step.id;
+}
+
 export function PipelinePanel({
   state,
   pipeline,
@@ -63,7 +69,13 @@ export function PipelinePanel({
           </div>
           <ul aria-label="Receivers">
             {pipeline.receivers.map((step) => (
-              <Endpoint key={step.id} icon="receive" step={step} onYaml={yamlOf(step)} />
+              <Endpoint
+                key={keyOf(step, pipeline.receivers)}
+                icon="receive"
+                pipeline={pipeline.id}
+                step={step}
+                onYaml={yamlOf(step)}
+              />
             ))}
           </ul>
           <ol aria-label="Steps" className={styles.steps}>
@@ -87,7 +99,13 @@ export function PipelinePanel({
               const { id, title } = outputOf(step);
               const { effect } = previewOf(state, id);
               return (
-                <Endpoint key={step.id} icon="send" step={step} onYaml={yamlOf(step)}>
+                <Endpoint
+                  key={keyOf(step, pipeline.exporters)}
+                  icon="send"
+                  pipeline={pipeline.id}
+                  step={step}
+                  onYaml={yamlOf(step)}
+                >
                   {effect && (
                     <div className={styles.step}>
                       <StepButton

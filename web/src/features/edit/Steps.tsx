@@ -76,18 +76,36 @@ export function Processor({
 /** A receiver or an exporter. A connector also shows what the pipeline behind it exports. */
 export function Endpoint({
   icon,
+  pipeline,
   step,
   onYaml,
   children,
-}: Editable & { icon: IconName; children?: ReactNode }) {
+}: Editable & { icon: IconName; pipeline: string; children?: ReactNode }) {
+  const run = useChange('operations');
+  const changing = useIsChanging();
   return (
     <li>
       <details className={styles.endpoint}>
         <summary>
           <Icon name={icon} />
-          <code>{step.id}</code> {step.isNew && <span className={styles.new}>new</span>}
+          <span>
+            {step.reference && <span className={styles.title}>{step.title} </span>}
+            <code>{step.id}</code>
+          </span>{' '}
+          {step.isNew && <span className={styles.new}>new</span>}
         </summary>
-        <StepTools step={step} onYaml={onYaml} error={null} />
+        <StepTools step={step} onYaml={onYaml} error={run.error}>
+          {!step.locked && (
+            <span className={styles.order}>
+              <IconButton
+                icon="cross"
+                label={`Remove ${step.reference} from all pipelines`}
+                disabled={changing}
+                onClick={() => run.mutate({ type: 'remove', pipeline, step: step.id })}
+              />
+            </span>
+          )}
+        </StepTools>
       </details>
       {children}
     </li>

@@ -64,6 +64,8 @@ export type Step = {
   loses: string[];
   /** Why it cannot be moved or removed; empty if it can. */
   locked: string;
+  /** The name of the source or destination that it belongs to, if it belongs to one. */
+  reference?: string;
 };
 
 /** Parameter values as typed, by name. */

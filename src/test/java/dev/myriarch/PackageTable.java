@@ -445,7 +445,8 @@ final class PackageTable {
                         "redaction: no secrets in comparisons of configurations"),
                 core(
                         "edit",
-                        "blueprint, blueprint.collector, blueprint.entry, blueprint.render: writes entries, and renders a draft",
+                        "blueprint, blueprint.collector, blueprint.entry, blueprint.expansion, blueprint.render: writes entries, and renders a draft",
+                        "redaction: hides the secrets in the arguments that a pull request names",
                         "catalogue: where an entry goes",
                         "gitops.io, gitops.model, gitops.parse, gitops.schema, gitops.sync, gitops.validate: checks the edited files as the server does",
                         "otlp: proposes steps for a record"),

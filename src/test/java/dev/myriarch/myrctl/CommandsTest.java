@@ -319,8 +319,8 @@ final class CommandsTest {
         head.replace("inventory/sites.yaml", "memoryLimitPercent: 25", "memoryLimitPercent: 40");
         head.replace(
                 "blueprints/windows-host.yaml",
-                "\n  config:\n",
-                "\n  config:\n    exporters: {otlp_grpc/gateway: {compression: zstd}}\n");
+                "\n  sources:\n",
+                "\n  config:\n    exporters: {otlp_grpc/gateway: {compression: zstd}}\n  sources:\n");
     }
 
     private static String withoutRevisions(String text) {

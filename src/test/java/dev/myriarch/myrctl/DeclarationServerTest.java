@@ -22,7 +22,7 @@ final class DeclarationServerTest {
     void whatPlanPrintsAddWritesAndTheRolloutShows(@TempDir Path folder) throws Exception {
         QuickstartCopy served = QuickstartCopy.unchanged(folder.resolve("main"));
         QuickstartCopy next = QuickstartCopy.unchanged(folder.resolve("gitops"));
-        next.replace(BLUEPRINT, "default: 30s", "default: 60s");
+        next.replace(BLUEPRINT, "interval: 30s", "interval: 60s");
         try (DevServer server = DevServer.withFleet(served.folder(), folder.resolve("state"), 6)) {
             Map<String, String> access =
                     Map.of(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.testing.GitRepository;
 import dev.myriarch.testing.GoldenFiles;
+import dev.myriarch.testing.PastedCopy;
 import dev.myriarch.testing.QuickstartCopy;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,7 +114,7 @@ final class DiffRevisionsTest {
     void longValuesAreCutUnlessFullIsGiven() {
         CommandRun.in(folder, "init", "now");
         CommandRun.in(folder, "init", "next");
-        CommandRun.in(folder.resolve("next"), "add", "remove-secrets", "--blueprint=linux-host");
+        PastedCopy.add(folder.resolve("next"), "linux-host", "remove-secrets");
 
         assertThat(CommandRun.in(folder, "diff", "now/gitops", "next/gitops").out())
                 .contains("myrctl diff --full");

@@ -2,6 +2,7 @@ package dev.myriarch.myrctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.testing.PastedCopy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -64,7 +65,7 @@ final class MaskFindingsScenarioTest {
 
     @Test
     void theCommentNamesEachFaultAndNoValue() {
-        add("remove-secrets --name own");
+        PastedCopy.add(folder.resolve("new"), "one", "remove-secrets", "--name=own");
         add("mask --param find=emails --param fields=user.name,pin,usr.näme,body.to");
         add("delete-field --param field=absent");
 

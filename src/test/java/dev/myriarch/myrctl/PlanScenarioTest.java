@@ -8,6 +8,7 @@ import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
+import dev.myriarch.testing.PastedCopy;
 import dev.myriarch.testing.QuickstartCopy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,12 +95,7 @@ class PlanScenarioTest {
         CommandRun.in(folder, "init", "now");
         CommandRun.in(folder, "init", "next");
         Path next = folder.resolve("next");
-        CommandRun.in(
-                next,
-                "add",
-                "remove-secrets",
-                "--blueprint=linux-host",
-                "--param=textPatterns=secret=[a-z]+");
+        PastedCopy.add(next, "linux-host", "remove-secrets", "textPatterns=secret=[a-z]+");
         try (DevServer server =
                 DevServer.withFleet(folder.resolve("now/gitops"), folder.resolve("state"), 2)) {
             Await.until(

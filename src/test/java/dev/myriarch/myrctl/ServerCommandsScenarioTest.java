@@ -383,7 +383,7 @@ class ServerCommandsScenarioTest {
                   collector: {version: 0.161.0}
                   update: {executor: manual}
                 """);
-        repository.replace("blueprints/windows-host.yaml", "default: 30s", "default: 31s");
+        repository.replace("blueprints/windows-host.yaml", "interval: 30s", "interval: 31s");
         Await.until(
                 "both rollouts",
                 Duration.ofSeconds(60),

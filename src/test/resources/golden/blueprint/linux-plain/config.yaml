@@ -124,6 +124,16 @@ processors:
         key: host.name
       - action: delete
         key: own_host
+  transform/hostmetrics:
+    error_mode: ignore
+    metric_statements:
+      - conditions:
+          - IsMatch(scope.name, "/hostmetricsreceiver/.+$")
+        context: datapoint
+        statements:
+          - merge_maps(datapoint.cache, resource.attributes, "upsert")
+          - keep_matching_keys(datapoint.cache, "^(host|k8s[.](cluster|node))[.]name$")
+          - merge_maps(datapoint.attributes, datapoint.cache, "insert")
   transform/instance:
     error_mode: ignore
     metric_statements:
@@ -297,6 +307,7 @@ service:
         - resource/host
         - resource/environment
         - transform/instance
+        - transform/hostmetrics
       receivers:
         - otlp
         - hostmetrics

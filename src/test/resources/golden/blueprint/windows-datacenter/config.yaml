@@ -3,6 +3,7 @@ connectors:
   forward/myriarch.contents.sample: {}
   forward/otlp: {}
 exporters:
+  nop/copy-for-retry: {}
   nop/myriarch.contents: {}
   otlp_grpc/gateway:
     endpoint: gateway.example.com:4317
@@ -124,6 +125,16 @@ processors:
         key: host.name
       - action: delete
         key: own_host
+  transform/hostmetrics:
+    error_mode: ignore
+    metric_statements:
+      - conditions:
+          - IsMatch(scope.name, "/hostmetricsreceiver/.+$")
+        context: datapoint
+        statements:
+          - merge_maps(datapoint.cache, resource.attributes, "upsert")
+          - keep_matching_keys(datapoint.cache, "^(host|k8s[.](cluster|node))[.]name$")
+          - merge_maps(datapoint.attributes, datapoint.cache, "insert")
   transform/instance:
     error_mode: ignore
     metric_statements:
@@ -134,8 +145,12 @@ processors:
           - set(resource.attributes["service.instance.id"], resource.attributes["host.name"])
 receivers:
   file_log/app:
+    exclude:
+      - '**/*.{gz,bz2,xz,zst,lz4,zip}'
+      - '**\*.{gz,zip}'
     include:
       - C:\ProgramData\ExampleApp\logs\*.log
+    include_file_path: true
     retry_on_failure:
       enabled: true
       max_elapsed_time: 0s
@@ -146,10 +161,21 @@ receivers:
     scrapers:
       cpu: {}
       disk: {}
-      filesystem: {}
+      filesystem:
+        exclude_fs_types:
+          fs_types:
+            - autofs
+            - proc
+            - sysfs
+            - tmpfs
+            - devtmpfs
+            - overlay
+            - squashfs
+            - tracefs
+          match_type: strict
+      load: {}
       memory: {}
       network: {}
-      paging: {}
   otlp:
     protocols:
       grpc:
@@ -181,6 +207,13 @@ service:
         - resource/environment
       receivers:
         - forward/otlp
+        - file_log/app
+        - windowseventlog/application
+        - windowseventlog/system
+    logs/copy-for-retry:
+      exporters:
+        - nop/copy-for-retry
+      receivers:
         - file_log/app
         - windowseventlog/application
         - windowseventlog/system
@@ -309,6 +342,7 @@ service:
         - resource/host
         - resource/environment
         - transform/instance
+        - transform/hostmetrics
       receivers:
         - otlp
         - hostmetrics

@@ -6,17 +6,14 @@ import dev.myriarch.fleet.blueprint.Chain;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Fragment;
 import dev.myriarch.fleet.blueprint.Origin;
-import dev.myriarch.fleet.blueprint.Reference;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.ChartMode;
 import dev.myriarch.fleet.blueprint.entry.ChartNeeds;
 import dev.myriarch.fleet.blueprint.entry.Condition;
-import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.blueprint.entry.ReferenceEntries;
-import dev.myriarch.fleet.blueprint.entry.SharedConfig;
 import dev.myriarch.fleet.blueprint.expansion.BlueprintOutline;
 import dev.myriarch.fleet.blueprint.expansion.ComponentId;
 import dev.myriarch.fleet.blueprint.expansion.EntryInstance;
@@ -43,13 +40,11 @@ import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Fits a catalogue entry to a blueprint. Pure; confined to one addition. */
 public final class AdditionPlanner {
@@ -64,6 +59,7 @@ public final class AdditionPlanner {
     private final Snapshot snapshot;
     private final AdditionRequest request;
     private final Chain chain;
+    private final ChildBlueprints children;
     private final BlueprintOutline outline;
     private final Map<String, Value> values;
     private final Optional<StepPlanner> step;
@@ -73,6 +69,7 @@ public final class AdditionPlanner {
         this.snapshot = snapshot;
         this.request = request;
         this.chain = chain;
+        this.children = ChildBlueprints.of(snapshot, request.blueprint());
         this.outline = new BlueprintOutline(chain);
         this.values = ParameterValues.resolve(request.entry(), request.name(), request.values());
         this.step =
@@ -119,8 +116,11 @@ public final class AdditionPlanner {
 
     private Addition plan() {
         CatalogueEntry entry = request.entry();
-        PastedStep pasted = step.map(each -> each.pasted(children())).orElse(PastedStep.NONE);
+        PastedStep pasted =
+                step.map(each -> each.pasted(children.chains())).orElse(PastedStep.NONE);
         EntryInstance unnamed = request.instance(values);
+        ReferenceEntries.role(entry)
+                .ifPresent(role -> FirstPipeline.require(unnamed, role, outline));
         Map<String, Condition> pipelines =
                 step.map(StepPlanner::pipelines)
                         .orElseGet(() -> PipelineChoice.of(unnamed, outline));
@@ -132,7 +132,8 @@ public final class AdditionPlanner {
         planner.components().forEach(this::checkComponent);
         Expansion expansion = planner.plan(pipelines);
         notes.addAll(expansion.notes());
-        checkChildren(instance, expansion, pipelines.keySet());
+        children.requireFit(instance, expansion, pipelines.keySet());
+        notes.addAll(children.notes(expansion));
         notes.addAll(SideEffects.of(entry, outline, pipelines.keySet()));
         entry.configuration().chart().preset().ifPresent(this::noteOtherWorkloads);
         step.ifPresent(each -> noteOrder(each, expansion.components()));
@@ -149,33 +150,14 @@ public final class AdditionPlanner {
                 parsed,
                 joined,
                 notes,
-                ReferenceEntries.role(entry).map(role -> reference(role, joined, instance.ids())));
-    }
-
-    private Reference reference(Reference.Role role, List<String> pipelines, List<String> ids) {
-        InstanceName name = request.name();
-        Map<String, Value> arguments = new LinkedHashMap<>();
-        for (CatalogueEntry.Parameter parameter : request.entry().parameters()) {
-            Value value = values.getOrDefault(parameter.name(), parameter.value());
-            if (parameter.required() || !value.equals(name.expand(parameter.value()))) {
-                arguments.put(parameter.name(), value);
-            }
-        }
-        return new Reference(
-                role,
-                request.entry().name(),
-                name.text(),
-                pipelines,
-                arguments,
-                ids,
-                name.usesHostSecrets(),
-                Origin.NONE,
-                Map.of());
+                ReferenceEntries.role(entry)
+                        .map(role -> ReferenceAddition.reference(instance, role, joined)));
     }
 
     private void noteOrder(StepPlanner planner, List<ComponentId> components) {
         Map<String, BlueprintOutline> outlines = new TreeMap<>();
-        children().forEach(child -> outlines.put(child.leaf().name(), new BlueprintOutline(child)));
+        children.chains()
+                .forEach(child -> outlines.put(child.leaf().name(), new BlueprintOutline(child)));
         components.stream()
                 .filter(each -> each.kind() == ComponentKind.PROCESSOR)
                 .forEach(each -> notes.addAll(planner.notes(each.id(), outlines)));
@@ -227,59 +209,6 @@ public final class AdditionPlanner {
         }
         Optional.ofNullable(OPERATING_SYSTEMS.get(type))
                 .ifPresent(os -> noteOtherSystems(component.id(), os));
-    }
-
-    /** The expansion does not read the blueprints that extend this one. */
-    private void checkChildren(EntryInstance instance, Expansion expansion, Set<String> pipelines) {
-        // A collector rejects a connector with only one end.
-        for (Expansion.PipelineList list : expansion.connected()) {
-            String children =
-                    childrenThatReplace("service", "pipelines", list.pipeline(), list.role());
-            if (!children.isEmpty()) {
-                throw invalid(
-                        "the %s of %s are replaced in %s; add the entry to the fleets' own blueprints instead"
-                                .formatted(list.role(), list.pipeline(), children));
-            }
-        }
-        if (instance.movesDestinations()) {
-            pipelines.forEach(this::requireExportersKept);
-        }
-        String children = childrenThatReplace("service", "extensions");
-        if (expansion.addsState() && !children.isEmpty()) {
-            notes.add(
-                    "service::extensions is replaced in %s; add %s to that list"
-                            .formatted(children, SharedConfig.STATE_EXTENSION));
-        }
-    }
-
-    /** Otherwise a child's agents would get a destination back that it has taken away. */
-    private void requireExportersKept(String pipeline) {
-        for (Chain child : children()) {
-            if (BlueprintOutline.shortens(
-                    child.leaf(), List.of("service", "pipelines", pipeline, "exporters"))) {
-                throw invalid(
-                        "the blueprint %s removes exporters from %s; add the entry to the fleets' own blueprints instead"
-                                .formatted(child.leaf().name(), pipeline));
-            }
-        }
-    }
-
-    /** The blueprints below this one that state or remove a list, separated by commas. */
-    private String childrenThatReplace(String... path) {
-        return children().stream()
-                .map(Chain::leaf)
-                .filter(each -> BlueprintOutline.replaces(each, List.of(path)))
-                .map(Blueprint::name)
-                .collect(Collectors.joining(", "));
-    }
-
-    private List<Chain> children() {
-        return snapshot.objects().stream()
-                .filter(BlueprintObject.class::isInstance)
-                .flatMap(each -> snapshot.blueprints().chain(each.name()).stream())
-                .filter(each -> each.layers().contains(chain.leaf()))
-                .filter(each -> !each.leaf().equals(chain.leaf()))
-                .toList();
     }
 
     /** A renamed type gets its new name when no affected sample agent is too old for it. */

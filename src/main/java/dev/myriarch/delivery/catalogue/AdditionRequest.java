@@ -1,10 +1,15 @@
 package dev.myriarch.delivery.catalogue;
 
+import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.ChartNeeds;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
+import dev.myriarch.fleet.blueprint.entry.ParameterValues;
+import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.fleet.blueprint.expansion.EntryInstance;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.ErrorCode;
+import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.output.ShellWords;
 import java.util.ArrayList;
@@ -15,7 +20,7 @@ import java.util.TreeMap;
 /**
  * Which entry to add to which blueprint.
  *
- * @param values parameter values as typed; they become the defaults in the blueprint
+ * @param values parameter values as typed; they become arguments or defaults in the blueprint
  * @param pipelines the pipelines to join; empty for the default
  */
 public record AdditionRequest(
@@ -24,9 +29,41 @@ public record AdditionRequest(
         InstanceName name,
         Map<String, String> values,
         List<String> pipelines) {
+    private static final String REMOVE_SECRETS = "remove-secrets";
+
     public AdditionRequest {
         values = new TreeMap<>(values);
         pipelines = List.copyOf(pipelines);
+    }
+
+    /**
+     * For remove-secrets, the request for the step mask, which finds more secrets with less CPU.
+     *
+     * @throws MyriarchException for a value that mask does not take
+     */
+    public AdditionRequest orSuccessor() {
+        if (!entry.name().equals(REMOVE_SECRETS)) {
+            return this;
+        }
+        Map<String, String> arguments = new TreeMap<>();
+        values.forEach((key, text) -> {
+            String parameter = ParameterValues.find(entry, name, key).name();
+            if (!parameter.equals("attributePatterns")) {
+                arguments.put(parameter.equals("textPatterns") ? "patterns" : parameter, text);
+            } else if (!ParameterValues.list(key, text.strip()).elementsOrEmpty().isEmpty()) {
+                throw new MyriarchException(
+                        ErrorCode.VALIDATION_FAILED,
+                        "remove-secrets is written as the step mask, which takes the names of fields instead of attributePatterns; run \"myrctl add mask\" with --param fields=NAME,NAME");
+            }
+        });
+        CatalogueEntry mask = Catalogue.bundled().entry("mask");
+        String text = name.text().equals(REMOVE_SECRETS) ? mask.name() : name.text();
+        return new AdditionRequest(
+                mask,
+                blueprint,
+                new InstanceName(text, name.usesHostSecrets()),
+                arguments,
+                pipelines);
     }
 
     /**
@@ -57,11 +94,11 @@ public record AdditionRequest(
     }
 
     /** The command that makes this addition, for a POSIX shell. */
-    public String command(boolean asStep) {
+    public String command() {
         List<String> words =
                 new ArrayList<>(
                         List.of(
-                                asStep ? "myrctl add step" : "myrctl add",
+                                StepEntries.isStep(entry) ? "myrctl add step" : "myrctl add",
                                 entry.name(),
                                 "--blueprint",
                                 blueprint));

@@ -1,23 +1,17 @@
 package dev.myriarch.delivery.catalogue;
 
 import dev.myriarch.fleet.blueprint.Step;
-import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
-import dev.myriarch.fleet.blueprint.entry.ProcessingStep.Stage;
 import dev.myriarch.fleet.blueprint.entry.StepEntries;
-import dev.myriarch.fleet.blueprint.render.RequiredProcessor;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.lib.base.ErrorCode;
-import dev.myriarch.lib.base.MyriarchException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A pasted processor runs before all steps of its pipeline. This says so, or refuses it. Pure. */
+/** A pasted processor runs before all steps of its pipeline. This says so. Pure. */
 final class FragmentBeforeSteps {
     private FragmentBeforeSteps() {}
 
-    static Addition check(Snapshot snapshot, AdditionRequest request, Addition addition) {
-        CatalogueEntry entry = request.entry();
+    static Addition note(Snapshot snapshot, AdditionRequest request, Addition addition) {
         List<Step> steps =
                 snapshot.blueprints().chain(request.blueprint()).orElseThrow().steps().stream()
                         .filter(step -> addition.pipelines().contains(step.pipeline()))
@@ -27,22 +21,8 @@ final class FragmentBeforeSteps {
                                         .filter(StepEntries::runsInReceiver)
                                         .isEmpty())
                         .toList();
-        if (steps.isEmpty()
-                || entry.category() != CatalogueEntry.Category.PROCESSING
-                || StepEntries.runsInReceiver(entry)) {
+        if (steps.isEmpty()) {
             return addition;
-        }
-        List<RequiredProcessor> required =
-                AdditionPlanner.requiredProcessors(snapshot, request.blueprint());
-        for (Step step : steps) {
-            if (entry.step()
-                    .filter(pasted -> mustRunFirst(step, pasted.stage(), required))
-                    .isPresent()) {
-                throw new MyriarchException(
-                        ErrorCode.VALIDATION_FAILED,
-                        "a fragment would run before the step %s, which must come first; use \"myrctl add step %s\""
-                                .formatted(step.name(), entry.name()));
-            }
         }
         List<String> notes = new ArrayList<>(addition.notes());
         notes.add(
@@ -60,15 +40,5 @@ final class FragmentBeforeSteps {
                 addition.pipelines(),
                 notes,
                 addition.reference());
-    }
-
-    private static boolean mustRunFirst(Step step, Stage pasted, List<RequiredProcessor> required) {
-        return StepEntries.bundled()
-                        .stage(step)
-                        .filter(stage -> stage.compareTo(pasted) < 0)
-                        .isPresent()
-                || required.stream()
-                        .anyMatch(
-                                each -> each.isDefinedBy(step) || each.ids().contains(step.name()));
     }
 }

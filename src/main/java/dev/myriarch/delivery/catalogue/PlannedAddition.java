@@ -1,20 +1,38 @@
 package dev.myriarch.delivery.catalogue;
 
 import dev.myriarch.fleet.blueprint.Blueprint;
+import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.MyriarchException;
 import java.util.List;
 
-/** What a catalogue entry adds to a blueprint, as fragments or as a step. */
-public sealed interface PlannedAddition permits Addition, StepAddition {
-    static PlannedAddition plan(Snapshot snapshot, AdditionRequest request, boolean asStep) {
-        if (asStep) {
+/** What a catalogue entry adds to a blueprint: a source or destination, a step, or fragments. */
+public sealed interface PlannedAddition permits Addition, ReferenceAddition, StepAddition {
+    /**
+     * Only an entry that is neither a step nor a source or destination is pasted.
+     *
+     * @param snapshot a valid revision
+     * @throws MyriarchException when the entry doesn't fit, with what to do instead
+     */
+    static PlannedAddition plan(Snapshot snapshot, AdditionRequest request) {
+        if (StepEntries.isStep(request.entry())) {
             return StepAddition.plan(snapshot, request);
         }
-        return FragmentBeforeSteps.check(
-                snapshot,
-                request,
-                RetryCopyFragment.appendTo(AdditionPlanner.plan(snapshot, request), snapshot));
+        Addition addition = AdditionPlanner.plan(snapshot, request);
+        return addition.reference().isPresent()
+                ? ReferenceAddition.of(snapshot, addition)
+                : FragmentBeforeSteps.note(
+                        snapshot, request, RetryCopyFragment.appendTo(addition, snapshot));
+    }
+
+    /** For a message: source, destination, step or fragment. */
+    default String kind() {
+        return switch (this) {
+            case ReferenceAddition added -> added.reference().role().text();
+            case StepAddition _ -> "step";
+            case Addition _ -> "fragment";
+        };
     }
 
     BlueprintObject target();

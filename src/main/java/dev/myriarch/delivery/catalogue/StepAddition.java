@@ -5,6 +5,7 @@ import dev.myriarch.fleet.blueprint.Chain;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.Step;
 import dev.myriarch.fleet.blueprint.entry.FlowYaml;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 public record StepAddition(
         BlueprintObject target,
         Step.Use use,
-        String name,
+        InstanceName name,
         Map<String, Value> arguments,
         List<Place> places,
         String fragments,
@@ -120,8 +121,8 @@ public record StepAddition(
                         .map(each -> "  before: %s\n".formatted(FlowYaml.flowElement(each)))
                         .orElse("");
         StringBuilder out = new StringBuilder("- use: %s\n".formatted(use));
-        if (!name.equals(use.entry())) {
-            out.append("  name: %s\n".formatted(FlowYaml.flowElement(name)));
+        if (!name.text().equals(use.entry())) {
+            out.append("  name: %s\n".formatted(FlowYaml.flowElement(name.text())));
         }
         out.append(before);
         List<String> with = new ArrayList<>();
@@ -134,6 +135,9 @@ public record StepAddition(
         });
         if (!with.isEmpty()) {
             out.append("  with: {%s}\n".formatted(String.join(", ", with)));
+        }
+        if (name.usesHostSecrets()) {
+            out.append("  hostSecrets: true\n");
         }
         place.followers()
                 .forEach(id ->

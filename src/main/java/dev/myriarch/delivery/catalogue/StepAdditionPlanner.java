@@ -4,7 +4,6 @@ import dev.myriarch.fleet.blueprint.Chain;
 import dev.myriarch.fleet.blueprint.Step;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
-import dev.myriarch.fleet.blueprint.entry.CatalogueEntry.Parameter;
 import dev.myriarch.fleet.blueprint.entry.MaskTemplate;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.blueprint.entry.ProcessingStep;
@@ -19,7 +18,6 @@ import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -58,18 +56,8 @@ final class StepAdditionPlanner {
             throw invalid(
                     "a step has no parameter enabled; add it, and give it a condition with when");
         }
-        if (request.name().usesHostSecrets()) {
-            throw invalid(
-                    "a step cannot use host secrets; \"myrctl add %s\" adds it as a fragment, which can"
-                            .formatted(entry.name()));
-        }
-        Map<String, Value> arguments = new LinkedHashMap<>();
-        for (Parameter parameter : StepEntries.parameters(entry)) {
-            Value value = values.getOrDefault(parameter.name(), parameter.value());
-            if (parameter.required() || !value.equals(request.name().expand(parameter.value()))) {
-                arguments.put(parameter.name(), value);
-            }
-        }
+        Map<String, Value> arguments =
+                ReferenceAddition.chosen(StepEntries.parameters(entry), request.name(), values);
         Set<String> pipelines =
                 (entry.step().isPresent()
                                 ? new StepPlanner(request, values, outline, required).pipelines()
@@ -91,7 +79,7 @@ final class StepAdditionPlanner {
         return new StepAddition(
                 AdditionPlanner.object(snapshot, request.blueprint()),
                 use,
-                request.name().text(),
+                request.name(),
                 arguments,
                 places,
                 needsCopies ? RetryCopyFragment.YAML : "",
@@ -201,8 +189,8 @@ final class StepAdditionPlanner {
                 .findFirst()
                 .ifPresent(each -> {
                     throw invalid(
-                            "%s must run after the new step, but blueprint %s may leave it out of the pipeline; first list it under steps as \"- processor: %1$s\" with a fitting when, or add a fragment with \"myrctl add %3$s\""
-                                    .formatted(id, each.name(), request.entry().name()));
+                            "%s must run after the new step, but blueprint %s may leave it out of the pipeline; first list it under steps as \"- processor: %1$s\" with a fitting when"
+                                    .formatted(id, each.name()));
                 });
     }
 

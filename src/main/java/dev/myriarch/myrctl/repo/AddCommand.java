@@ -6,6 +6,8 @@ import dev.myriarch.delivery.catalogue.CatalogueBodies;
 import dev.myriarch.delivery.catalogue.ChartValues;
 import dev.myriarch.delivery.catalogue.FieldNotes;
 import dev.myriarch.delivery.catalogue.PlannedAddition;
+import dev.myriarch.delivery.catalogue.ReferenceAddition;
+import dev.myriarch.delivery.catalogue.StepAddition;
 import dev.myriarch.delivery.edit.blueprint.BlueprintFileEdit;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
 import dev.myriarch.fleet.blueprint.BlueprintParameter;
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,7 +49,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Adds a source, processing step or destination from the catalogue to a blueprint. Without"
                     + " --blueprint it describes the entry; without ENTRY it lists the catalogue.",
-            "\"myrctl add step ENTRY\" writes a processing entry as a few lines under steps, instead of pasting its configuration.",
+            "It writes a few lines under sources, steps or destinations. \"myrctl add step\" lists and adds only steps.",
             "\"myrctl add change\" declares what the edits since --base do to the data flow, in a new file under changes/.",
             "Exit codes: 0 done, 1 nothing was written, 2 usage or other error."
         },
@@ -76,14 +79,14 @@ public final class AddCommand implements Callable<Integer> {
             names = "--param",
             paramLabel = "KEY=VALUE",
             description =
-                    "Argument of a step, or default of a parameter; separate the elements of a list by commas. Repeatable.")
+                    "Argument of the entry; separate the elements of a list by commas. Repeatable.")
     private Map<String, String> values = new LinkedHashMap<>();
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
             description =
-                    "Name of the step or fragment, and prefix of its parameters and variables (default: ENTRY).")
+                    "Name of the source, step or destination, and prefix of its parameters and variables (default: ENTRY).")
     private @Nullable String name;
 
     @Option(
@@ -189,16 +192,22 @@ public final class AddCommand implements Callable<Integer> {
             InstanceName instance =
                     new InstanceName(name == null ? entry.name() : name, usesHostSecrets);
             if (blueprint != null) {
-                add(new AdditionRequest(entry, blueprint, instance, values, pipelines));
+                add(
+                        new AdditionRequest(entry, blueprint, instance, values, pipelines)
+                                .orSuccessor());
             } else if (json) {
                 cli.out()
                         .println(OutputText.json(CatalogueBodies.entry(entry, instance).toValue()));
             } else {
-                cli.out().print(CatalogueText.describe(entry, instance, isStep()));
+                cli.out().print(CatalogueText.describe(entry, instance));
             }
             return 0;
         } catch (MyriarchException e) {
-            throw CommandException.negative(OutputText.plain(String.valueOf(e.getMessage())));
+            throw CommandException.negative(
+                    String.valueOf(e.getMessage())
+                            .lines()
+                            .map(OutputText::plain)
+                            .collect(Collectors.joining("\n")));
         }
     }
 
@@ -212,7 +221,7 @@ public final class AddCommand implements Callable<Integer> {
         Repository before = Repository.of(cli.shown(root), content, Optional.empty());
         Snapshot snapshot = before.snapshot("add");
         AdditionRequest request = typed.fittedTo(snapshot);
-        PlannedAddition addition = PlannedAddition.plan(snapshot, request, isStep());
+        PlannedAddition addition = PlannedAddition.plan(snapshot, request);
         List<String> notes = new ArrayList<>(addition.notes());
         notes.addAll(FieldNotes.of(snapshot, request));
         String helmValues =
@@ -241,6 +250,10 @@ public final class AddCommand implements Callable<Integer> {
             throw CommandException.negative(
                     "%s:%d: %s. Nothing was written; --dry-run prints the YAML to paste"
                             .formatted(shown, e.line(), e.getMessage()));
+        } catch (MyriarchException e) {
+            throw CommandException.negative(
+                    OutputText.plain(String.valueOf(e.getMessage()))
+                            + ". Nothing was written; --dry-run prints the YAML to paste");
         }
         Repository after =
                 Repository.of(
@@ -271,16 +284,9 @@ public final class AddCommand implements Callable<Integer> {
         cli.out()
                 .println(
                         "added the %s %s to %s"
-                                .formatted(
-                                        isStep() ? "step" : "fragment",
-                                        request.name().text(),
-                                        shown));
+                                .formatted(addition.kind(), request.name().text(), shown));
         line("pipelines", addition.pipelines());
-        if (addition instanceof Addition pasted) {
-            line(
-                    "parameters",
-                    pasted.parsed().parameters().stream().map(BlueprintParameter::name).toList());
-        }
+        line("parameters", parameters(addition));
         line("fleets", users);
         cli.out().print("\n" + CatalogueText.needs(request.entry(), request.name()) + helmValues);
         notes.forEach(note -> cli.out().println("note: " + OutputText.plain(note)));
@@ -300,6 +306,15 @@ public final class AddCommand implements Callable<Integer> {
                         helmValues.isEmpty()
                                 ? "next: review the change and commit it"
                                 : "next: upgrade the Helm release with these values, then commit the change");
+    }
+
+    private static List<String> parameters(PlannedAddition addition) {
+        return switch (addition) {
+            case ReferenceAddition added -> added.parameters();
+            case Addition pasted ->
+                    pasted.parsed().parameters().stream().map(BlueprintParameter::name).toList();
+            case StepAddition _ -> List.of();
+        };
     }
 
     private void line(String label, List<String> names) {

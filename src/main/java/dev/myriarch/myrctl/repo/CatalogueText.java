@@ -43,13 +43,13 @@ final class CatalogueText {
         return out + "\"myrctl add ENTRY\" describes an entry\n";
     }
 
-    static String describe(CatalogueEntry entry, InstanceName name, boolean asStep) {
+    static String describe(CatalogueEntry entry, InstanceName name) {
         CatalogueEntryDto shown = CatalogueBodies.entry(entry, name);
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("PARAMETER", "TYPE", "DEFAULT", "DESCRIPTION"));
         Map<String, String> examples = new HashMap<>();
         for (CatalogueParameterDto parameter : shown.parameters()) {
-            if (asStep && parameter.name().equals(Catalogue.ENABLED.name())) {
+            if (StepEntries.isStep(entry) && parameter.name().equals(Catalogue.ENABLED.name())) {
                 continue;
             }
             rows.add(
@@ -74,7 +74,8 @@ final class CatalogueText {
                         needs(entry, name)
                                 + shown.helmValues().map(CatalogueText::helmValues).orElse(""),
                         new AdditionRequest(entry, "BLUEPRINT", name, examples, List.of())
-                                .command(StepEntries.isStep(entry) && !name.usesHostSecrets()));
+                                .orSuccessor()
+                                .command());
     }
 
     static String helmValues(String yaml) {

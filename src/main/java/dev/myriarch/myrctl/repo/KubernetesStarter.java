@@ -1,11 +1,11 @@
 package dev.myriarch.myrctl.repo;
 
-import dev.myriarch.delivery.catalogue.Addition;
-import dev.myriarch.delivery.catalogue.AdditionPlanner;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.ChartCommand;
 import dev.myriarch.delivery.catalogue.ChartValues;
+import dev.myriarch.delivery.catalogue.PlannedAddition;
 import dev.myriarch.delivery.edit.blueprint.BlueprintFileEdit;
+import dev.myriarch.delivery.edit.blueprint.StepFileEdit;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.ChartMode;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
@@ -15,8 +15,6 @@ import dev.myriarch.fleet.gitops.model.TimeBudget;
 import dev.myriarch.fleet.gitops.parse.RepositoryParser;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.CanonicalYaml;
-import dev.myriarch.lib.yaml.YamlLimits;
-import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.cli.CommandException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -82,18 +80,15 @@ final class KubernetesStarter {
             }
         }
         readObjects();
-        add(
-                ChartMode.NODE,
-                "kubernetes-pod-logs",
-                "kubelet",
-                "host-metrics",
-                "kubernetes-attributes");
+        add(ChartMode.NODE, "kubernetes-pod-logs", "kubelet", "host-metrics");
+        addAttributes();
         add(ChartMode.CLUSTER, "kubernetes-cluster", "kubernetes-events");
         String logsExporter = "";
         for (AdditionRequest destination : settings.destinations()) {
-            Addition addition = add(ChartMode.GATEWAY, destination);
             logsExporter =
-                    addition.pipelines().contains("logs") ? exporter(addition) : logsExporter;
+                    add(ChartMode.GATEWAY, destination).pipelines().contains("logs")
+                            ? mainComponent(destination, "exporters")
+                            : logsExporter;
         }
         SequencedMap<String, String> files = new LinkedHashMap<>();
         objects.forEach((path, text) -> files.put(ROOT + path, text));
@@ -134,7 +129,7 @@ final class KubernetesStarter {
         }
     }
 
-    /** Adds sources and processing, and the exporter to the gateways. */
+    /** Adds sources, and the exporter to the gateways. */
     private void add(ChartMode mode, String... entries) {
         for (String entry : entries) {
             add(mode, request(mode, entry, entry, Map.of()));
@@ -148,6 +143,22 @@ final class KubernetesStarter {
                         Map.of("endpoint", "${env:MYRIARCH_GATEWAY_HOST}:4317", "tls", "false")));
     }
 
+    /**
+     * A fragment's processor runs before those of the sources, which would then copy its attributes
+     * to each series as labels. As a step, it runs after them.
+     */
+    private void addAttributes() {
+        String entry = "kubernetes-attributes";
+        AdditionRequest request = request(ChartMode.NODE, entry, entry, Map.of());
+        String path = add(ChartMode.NODE, request).target().meta().origin().file();
+        store(
+                StepFileEdit.addProcessor(
+                        file(path),
+                        request.blueprint(),
+                        "metrics",
+                        mainComponent(request, "processors")));
+    }
+
     private static AdditionRequest request(
             ChartMode mode, String entry, String name, Map<String, String> values) {
         return new AdditionRequest(
@@ -158,21 +169,23 @@ final class KubernetesStarter {
                 List.of());
     }
 
-    private Addition add(ChartMode mode, AdditionRequest typed) {
-        // Parsed and not validated: a pipeline is incomplete until its last entry is added.
-        List<RepositoryFile> files = objects.keySet().stream().map(this::file).toList();
-        Snapshot snapshot =
-                new Snapshot("", RepositoryParser.parse(files, TimeBudget.UNLIMITED).objects());
+    private PlannedAddition add(ChartMode mode, AdditionRequest typed) {
+        Snapshot snapshot = snapshot();
         AdditionRequest request = typed.fittedTo(snapshot);
-        Addition addition = AdditionPlanner.plan(snapshot, request);
-        String path = addition.target().meta().origin().file();
-        objects.put(
-                path,
-                new String(
-                        BlueprintFileEdit.apply(file(path), addition).content(),
-                        StandardCharsets.UTF_8));
+        PlannedAddition addition = PlannedAddition.plan(snapshot, request);
+        store(BlueprintFileEdit.apply(file(addition.target().meta().origin().file()), addition));
         values.add(mode, request);
         return addition;
+    }
+
+    /** Parsed and not validated: a pipeline is incomplete until its last entry is added. */
+    private Snapshot snapshot() {
+        List<RepositoryFile> files = objects.keySet().stream().map(this::file).toList();
+        return new Snapshot("", RepositoryParser.parse(files, TimeBudget.UNLIMITED).objects());
+    }
+
+    private void store(RepositoryFile file) {
+        objects.put(file.path(), new String(file.content(), StandardCharsets.UTF_8));
     }
 
     private RepositoryFile file(String path) {
@@ -180,18 +193,20 @@ final class KubernetesStarter {
                 path, Objects.requireNonNull(objects.get(path)).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String exporter(Addition addition) {
-        Value fragments =
-                YamlReader.read(addition.fragments(), YamlLimits.defaults()).getFirst().toValue();
-        return fragments
-                .elementsOrEmpty()
-                .getFirst()
-                .at("config")
-                .at("exporters")
-                .entriesOrEmpty()
-                .keySet()
-                .iterator()
-                .next();
+    /** The ID of the first component that an added entry defines in a section. */
+    private String mainComponent(AdditionRequest added, String section) {
+        return snapshot()
+                .blueprints()
+                .chain(added.blueprint())
+                .orElseThrow()
+                .leaf()
+                .fragments()
+                .stream()
+                .filter(each -> each.name().equals(added.name().text()))
+                .flatMap(each -> each.config().find(List.of(section)).stream())
+                .flatMap(each -> each.written().entriesOrEmpty().keySet().stream())
+                .findFirst()
+                .orElseThrow();
     }
 
     private ChartCommand command() {

@@ -190,7 +190,7 @@ final class CommitServerTest {
             ApiClient linux = withToken(fleet, "{\"sees\":[\"linux-hosts\"]}");
             fleet.edit("fleets/fleets.yaml", "blueprint: windows", "blueprnt: windows");
             fleet.commit("Misspell a field");
-            fleet.edit("blueprints/linux-host.yaml", "[[ .params.metricsInterval ]]", "77s");
+            fleet.edit("blueprints/linux-host.yaml", "interval: 30s", "interval: 77s");
             String own = fleet.commit("Scrape less often");
             assertThat(
                             fleet.myrctl("get commits").out()
@@ -346,8 +346,8 @@ final class CommitServerTest {
             ApiClient windows = withToken(fleet, "{\"sees\":[\"windows-hosts\"]}");
             fleet.edit(
                     "blueprints/linux-host.yaml",
-                    "[[ .params.metricsInterval ]]",
-                    "{{ .params.metricsInterval }}");
+                    "  sources:\n",
+                    "  config: {receivers: {hostmetrics: {collection_interval: \"{{ .params.hostmetricsInterval }}\"}}}\n  sources:\n");
             String sha = fleet.commit("Misspell a setting\n\nDetails.");
 
             assertThat(latest(linux))
@@ -363,7 +363,7 @@ final class CommitServerTest {
                             Json.write(windows.get("/commits/" + sha))
                                     + Json.write(windows.get("/gitops/status")))
                     .contains("\"warnings\":0")
-                    .doesNotContain("Misspell", "metricsInterval", "linux");
+                    .doesNotContain("Misspell", "hostmetricsInterval", "linux");
         }
     }
 

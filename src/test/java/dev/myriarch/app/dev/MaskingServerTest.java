@@ -33,7 +33,7 @@ final class MaskingServerTest {
     void namesAMaskFromItsPlanToItsRollbackAndItsPin() throws Exception {
         try (QuickstartInGit fleet = new QuickstartInGit(folder, MaskingServerTest.class)) {
             ApiClient api = fleet.api();
-            fleet.edit(BLUEPRINT, "  fragments:\n", STEP + "  fragments:\n");
+            fleet.edit(BLUEPRINT, "  extends: base\n", "  extends: base\n" + STEP);
             String added =
                     "changed steps in linux-hosts:\n+ logs: mask@1\n+   find: [cards, emails]\n";
             String plan = fleet.myrctlOnTerminal("plan served/fleet").out();

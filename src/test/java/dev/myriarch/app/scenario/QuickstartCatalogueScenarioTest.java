@@ -114,6 +114,7 @@ class QuickstartCatalogueScenarioTest {
 
         Value withoutAgents = server.api().answer(PREVIEW, "{\"fleet\": \"k8s-gateways\"}");
         assertThat(text(withoutAgents, "diff")).contains("+  nginx:");
+        assertThat(text(withoutAgents, "yaml")).startsWith("sources:\n  - use: nginx\n");
         assertThat(withoutAgents.entriesOrEmpty()).doesNotContainKey("host");
 
         assertThat(server.api().post(PREVIEW, "{\"fleet\": \"nope\"}")).isEqualTo(404);
@@ -129,8 +130,10 @@ class QuickstartCatalogueScenarioTest {
                         server.api()
                                 .post(
                                         "/catalogue/host-metrics/preview",
-                                        "{\"fleet\": \"linux-hosts\"}"))
+                                        "{\"fleet\": \"linux-hosts\", \"name\": \"hostmetrics\"}"))
                 .isEqualTo(409);
+        assertThat(server.api().post(PREVIEW, "{\"fleet\": \"linux-hosts\", \"asStep\": true}"))
+                .isEqualTo(422);
     }
 
     @Test

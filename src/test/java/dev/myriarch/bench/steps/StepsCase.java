@@ -11,6 +11,7 @@ import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.CommandRun;
+import dev.myriarch.testing.PastedCopy;
 import dev.myriarch.testing.SupervisorFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -182,7 +183,12 @@ record StepsCase(Value definition) {
         return config.at("service").at("pipelines").at("logs").at("processors").textsOrEmpty();
     }
 
+    /** Only a copy can be of remove-secrets. */
     private static void add(Path repository, List<String> words) {
+        if (words.getFirst().equals("remove-secrets")) {
+            PastedCopy.add(repository, "linux-host", words.toArray(String[]::new));
+            return;
+        }
         List<String> arguments =
                 new ArrayList<>(List.of("add", words.getFirst(), "--blueprint=linux-host"));
         words.stream()

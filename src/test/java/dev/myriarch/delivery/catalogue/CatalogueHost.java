@@ -6,6 +6,7 @@ import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.DebugBackend;
 import dev.myriarch.testing.FailureLogs;
 import dev.myriarch.testing.ListenPorts;
+import dev.myriarch.testing.PastedCopy;
 import dev.myriarch.testing.ProcessUnderTest;
 import java.io.IOException;
 import java.net.URI;
@@ -121,6 +122,11 @@ public final class CatalogueHost implements AutoCloseable {
         assertThat(run.exitCode()).as(run.err()).isZero();
     }
 
+    /** Like {@link #add}, but as a copy. */
+    void paste(String... words) {
+        PastedCopy.add(folder, "b", words);
+    }
+
     /**
      * Gives the blueprint an exporter for logs with the default queue. Call it before {@link #add}.
      */
@@ -150,7 +156,7 @@ public final class CatalogueHost implements AutoCloseable {
                                 "metrics: {processors: [resource], receivers:"));
     }
 
-    /** Puts an OTLP receiver in the place of an added source's own, and returns its port. */
+    /** Puts an OTLP receiver in the place of a pasted source's own, and returns its port. */
     int replaceReceiver(String id) throws IOException {
         int port = ListenPorts.next();
         Path file = folder.resolve("gitops/b.yaml");

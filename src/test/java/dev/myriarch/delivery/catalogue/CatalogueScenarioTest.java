@@ -448,7 +448,7 @@ final class CatalogueScenarioTest {
     }
 
     private static void removeSecrets(CatalogueHost host) throws Exception {
-        host.add("remove-secrets");
+        host.paste("remove-secrets");
         ProcessUnderTest collector = host.start();
         String attributes =
                 """

@@ -76,6 +76,9 @@ final class GeneratedConfigurationTest {
         for (CatalogueEntry entry : Catalogue.bundled().entries()) {
             List<String> arguments =
                     new ArrayList<>(List.of("add", entry.name(), "--blueprint", "linux-host"));
+            if (entry.name().equals("remove-secrets")) {
+                arguments.add("--name=second-mask");
+            }
             CatalogueTest.request(entry, entry.name())
                     .values()
                     .forEach((key, value) -> arguments.add("--param=" + key + "=" + value));
@@ -94,7 +97,7 @@ final class GeneratedConfigurationTest {
     void quickstartHostsStoreRetryAndSplit(String sample, String host, int components) {
         Value config =
                 sample.startsWith("linux")
-                        ? render(quickstart, "--sample", sample, "--param", "logPaths=[/a.log]")
+                        ? render(quickstart, "--sample", sample, "--param", "filesEnabled=true")
                         : render(quickstart, "--sample", sample);
 
         assertThat(assertDurable(config)).isEqualTo(components);

@@ -7,6 +7,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.CommandRun;
+import dev.myriarch.testing.PastedCopy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -157,7 +158,12 @@ record MaskingPipeline(
                         .formatted(id, signals()));
     }
 
-    private static void add(Path folder, String blueprint, List<String> words) {
+    /** Only a copy can be of remove-secrets, so its neighbours are copies too. */
+    private void add(Path folder, String blueprint, List<String> words) {
+        if (mask.getFirst().equals("remove-secrets")) {
+            PastedCopy.add(folder, blueprint, words.toArray(String[]::new));
+            return;
+        }
         CommandRun run = new StepRepository(folder).tryAdd(blueprint, words.toArray(String[]::new));
         assertThat(run.exitCode()).as("%s: %s", words, run.err()).isZero();
     }

@@ -159,7 +159,7 @@ final class PrometheusSeriesScenarioTest {
     private static void startAndReport(CatalogueHost host, String name) throws Exception {
         Map<StandIn, Integer> ports = new HashMap<>();
         for (StandIn source : STAND_INS) {
-            host.add(source.entry(), "--name=" + source.name());
+            host.paste(source.entry(), "--name=" + source.name());
             ports.put(source, host.replaceReceiver(source.id()));
         }
         host.start();

@@ -1,9 +1,11 @@
 package dev.myriarch.delivery.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.CommandRun;
+import dev.myriarch.testing.PastedCopy;
 import dev.myriarch.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,13 +19,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Steps, and the copies of steps that {@code myrctl fix} pastes again, beside pasted sources. */
 final class StepPlannerTest {
     @TempDir private Path folder;
     private StepRepository repository;
 
     @BeforeEach
     void createRepository() {
-        repository = StepRepository.in(folder);
+        repository = new StepRepository(folder);
+        repository.succeed("init");
+        paste("log-files", "--name=app", "include=/var/log/app/*.log");
+        paste("log-files", "--name=other", "include=/var/log/other/*.log");
     }
 
     @ParameterizedTest(name = "round {0}")
@@ -36,7 +42,7 @@ final class StepPlannerTest {
                                         "parse-json --name=b source=other",
                                 "parse-severity --name=c", "drop-debug-logs --name=d source=app"));
         Collections.shuffle(commands, new Random(Seeds.get() + round));
-        commands.forEach(each -> repository.add(each.split(" ")));
+        commands.forEach(each -> paste(each.split(" ")));
         List<String> steps =
                 List.of(
                         "filter/drop-logs-by-text.a",
@@ -61,8 +67,8 @@ final class StepPlannerTest {
     @Test
     void aLimitedStepFollowsTheSwitchesOfItselfAndOfItsSource() {
         Value before = repository.render();
-        repository.add("parse-json", "source=app");
-        repository.add("join-multiline", "source=app", "firstLine=^a");
+        paste("parse-json", "source=app");
+        paste("join-multiline", "source=app", "firstLine=^a");
 
         assertThat(repository.render("parseJsonEnabled=false", "joinMultilineEnabled=false"))
                 .isEqualTo(before);
@@ -79,13 +85,13 @@ final class StepPlannerTest {
 
     @Test
     void namesProcessorsThatGetFieldsOrComeTooLate() {
-        repository.add("remove-secrets");
+        paste("remove-secrets");
         child("");
 
-        assertThat(repository.tryAdd("child", "parse-json").out())
+        assertThat(PastedCopy.add(folder, "child", "parse-json"))
                 .contains("redaction/remove-secrets runs after the parser");
-        assertThat(repository.add("drop-debug-logs")).doesNotContain("must run first");
-        assertThat(repository.add("sample-logs"))
+        assertThat(paste("drop-debug-logs")).doesNotContain("must run first");
+        assertThat(paste("sample-logs"))
                 .contains("in the blueprint child, transform/parse-json must run first");
     }
 
@@ -93,11 +99,11 @@ final class StepPlannerTest {
     void aRequiredRedactionStillGetsLines() {
         requireRedaction();
 
-        assertThat(repository.add("parse-logfmt"))
+        assertThat(paste("parse-logfmt"))
                 .contains("a boundary requires redaction/remove-secrets")
                 .doesNotContain("runs after the parser");
-        repository.add("parse-severity");
-        repository.add("drop-logs-by-text", "text=x");
+        paste("parse-severity");
+        paste("drop-logs-by-text", "text=x");
 
         assertThat(logs(repository.render(), "processors"))
                 .endsWith(
@@ -110,7 +116,7 @@ final class StepPlannerTest {
 
     @Test
     void refusesAParserBeforeARequiredRedaction() {
-        repository.add("drop-debug-logs");
+        paste("drop-debug-logs");
         requireRedaction();
         child(
                 """
@@ -119,11 +125,8 @@ final class StepPlannerTest {
                 """);
 
         for (String pipeline : List.of("logs", "logs/otlp")) {
-            assertThat(
-                            repository
-                                    .tryAdd("linux-host", "parse-json", "--pipeline=" + pipeline)
-                                    .err())
-                    .contains("a boundary requires redaction/remove-secrets");
+            assertThatThrownBy(() -> paste("parse-json", "--pipeline=" + pipeline))
+                    .hasMessageContaining("a boundary requires redaction/remove-secrets");
         }
         assertThat(repository.tryAdd("child", "parse-json").exitCode()).isZero();
     }
@@ -192,12 +195,12 @@ final class StepPlannerTest {
                   - {path: "service::pipelines::logs/otlp::receivers", add: nop}
                 """);
 
-        assertThat(repository.tryAdd("linux-host", "parse-json", "source=app").err())
-                .contains("the blueprint child restates");
+        assertThatThrownBy(() -> paste("parse-json", "source=app"))
+                .hasMessageContaining("the blueprint child restates");
         assertThat(repository.tryAdd("child", "parse-json", "source=app").err())
                 .contains("names no receiver");
-        assertThat(repository.tryAdd("child", "parse-json", "source=otlp").err())
-                .contains("forward/otlp mixes");
+        assertThatThrownBy(() -> PastedCopy.add(folder, "child", "parse-json", "source=otlp"))
+                .hasMessageContaining("forward/otlp mixes");
         assertThat(
                         repository
                                 .tryAdd(
@@ -239,8 +242,12 @@ final class StepPlannerTest {
         assertThat(run.err()).contains(message);
     }
 
+    private String paste(String... words) {
+        return PastedCopy.add(folder, "linux-host", words);
+    }
+
     private void requireRedaction() {
-        repository.add("remove-secrets");
+        paste("remove-secrets");
         CommandRun.object(
                 folder,
                 "gitops/boundary.yaml",

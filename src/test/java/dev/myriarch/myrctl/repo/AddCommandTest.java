@@ -11,6 +11,7 @@ import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.GoldenFiles;
+import dev.myriarch.testing.PastedCopy;
 import dev.myriarch.testing.QuickstartCopy;
 import dev.myriarch.testing.Seeds;
 import java.io.IOException;
@@ -104,12 +105,12 @@ final class AddCommandTest {
                 service: {pipelines: {logs: {processors: [memory_limiter, batch]}}}
                 """);
 
-        add("remove-secrets");
+        add("mask");
 
-        assertThat(pipeline("logs", "processors")).endsWith("redaction/remove-secrets", "batch");
+        assertThat(pipeline("logs", "processors")).endsWith("transform/mask", "batch");
         assertThat(pipeline("logs/otlp", "processors")).containsExactly("memory_limiter");
-        assertThat(pipeline("traces", "processors")).endsWith("redaction/remove-secrets");
-        assertThat(pipeline("metrics", "processors")).doesNotContain("redaction/remove-secrets");
+        assertThat(pipeline("traces", "processors")).endsWith("transform/mask");
+        assertThat(pipeline("metrics", "processors")).doesNotContain("transform/mask");
     }
 
     @Test
@@ -253,16 +254,18 @@ final class AddCommandTest {
                           parameters:
                             - {name: gatewayEndpoint, type: string, default: ""}
                             - {name: memoryLimitPercent, type: int, default: 1}
-                            - {name: metricsInterval, type: duration, default: 1s}
+                            - {name: hostmetricsInterval, type: duration, default: 1s}
                         """);
         assertThat(add("journald").out()).contains("now needs a writable state directory");
-        Files.writeString(file, Files.readString(file).replace("]]collector-state}", "]]/big}"));
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        + "  config: {extensions: {file_storage/state: {directory: /big}}}\n");
 
         assertThat(add("loki", "--param", "endpoint=http://loki/otlp").err()).isEmpty();
 
-        assertThat(stateDirectory(render())).endsWith(":-/big}");
-        assertThat(stateDirectory(render("--param", "journaldEnabled=false")))
-                .endsWith(":-collector-state}");
+        assertThat(stateDirectory(render())).isEqualTo("/big");
+        assertThat(stateDirectory(render("--param", "journaldEnabled=false"))).isEqualTo("/big");
     }
 
     @Test
@@ -302,7 +305,9 @@ final class AddCommandTest {
                     ngnix                                   | did you mean
                     log-files                               | needs a value for include
                     opensearch --param endpoint=https://o   | inOutage: Confirms that logs are lost
-                    log-files --param include=/a            | already has the fragment log-files
+                    log-files --name files --param include=/a | already has the receiver file_log/files
+                    remove-secrets --param attributePatterns=a | --param fields=NAME
+                    parse-json --param enabled=false        | give it a condition with when
                     log-files --param include=,             | must not be empty
                     nginx --param intervall=5s              | did you mean
                     nginx --param interval=5                | must be a duration
@@ -351,7 +356,7 @@ final class AddCommandTest {
     @ValueSource(
             strings = {
                 "  extends: base",
-                "    extends: base\n    parameters: [] # none\n    fragments:\n",
+                "    extends: base\n    parameters: [] # none\n    fragments:\n    sources: []\n",
                 "  extends: base\n  fragments:\n  - name: a\n    # about a\n  # about the rest\n  remove: []\n",
                 "  description: |\n    text\n    # no comment\n  extends: base\n---\n# the end\n",
                 "  fragments: ~\n  extends: base\n...\n"
@@ -362,8 +367,10 @@ final class AddCommandTest {
         assertThat(add("nginx").err()).isEmpty();
 
         assertThat(pipeline("metrics", "receivers")).containsExactly("otlp", "forward/nginx.host");
+        assertThat(add("persistent-queue").err()).isEmpty();
         assertThat(Files.readString(file))
-                .doesNotContain("add: [forward/nginx.host]\n    # about a");
+                .contains("- name: persistent-queue")
+                .doesNotContainPattern("(?s)- name: persistent-queue.*# about a");
     }
 
     @ParameterizedTest
@@ -376,8 +383,98 @@ final class AddCommandTest {
     void rejectsALayoutThatItCannotExtend(String spec) throws IOException {
         Files.writeString(file, HEAD + spec);
 
+        assertThat(add("persistent-queue").err())
+                .contains("blueprints/linux-host.yaml:", "--dry-run");
+        assertThat(file).hasContent(HEAD + spec);
+    }
+
+    @Test
+    void rejectsSourcesInFlowStyle() throws IOException {
+        String spec = "  extends: base\n  sources: [{use: redis, pipelines: [metrics]}]\n";
+        Files.writeString(file, HEAD + spec);
+
         assertThat(add("nginx").err()).contains("blueprints/linux-host.yaml:", "--dry-run");
         assertThat(file).hasContent(HEAD + spec);
+    }
+
+    @Test
+    void writesWhatItChoseFromSamplesAndPipelines(@TempDir Path other) throws IOException {
+        CommandRun.in(other, "init");
+        Path blueprint = other.resolve("gitops/blueprints/linux-host.yaml");
+        String starter = Files.readString(blueprint);
+
+        for (String words : List.of("host-metrics", "honeycomb --host-secrets")) {
+            CommandRun.in(other, ("add --blueprint linux-host " + words).split(" "));
+        }
+
+        assertThat(LineDiff.lines(starter.lines().toList(), Files.readAllLines(blueprint)))
+                .filteredOn(line -> line.sign() != ' ')
+                .map(line -> line.sign() + line.text())
+                .containsExactly(
+                        "+  sources:",
+                        "+    - use: host-metrics",
+                        "+      pipelines: [metrics]",
+                        "+      id: host_metrics/host-metrics",
+                        "+  destinations:",
+                        "+    - use: honeycomb",
+                        "+      pipelines: [traces, metrics, logs]",
+                        "+      hostSecrets: true");
+    }
+
+    @Test
+    void addsBesideCopiesThatWerePasted() {
+        PastedCopy.add(folder, "linux-host", "log-files", "--name=shop", "include=/a.log");
+        PastedCopy.add(folder, "linux-host", "loki", "endpoint=http://a/otlp", "minSeverity=WARN");
+
+        assertThat(add("loki", "--param=endpoint=http://b/otlp").err())
+                .contains("already has", "--name");
+        for (String words :
+                List.of(
+                        "loki --name=second --param=endpoint=http://b/otlp",
+                        "log-files --param=include=/b.log",
+                        "parse-json --param=source=shop")) {
+            assertThat(add(words.split(" ")).err()).isEmpty();
+        }
+
+        assertThat(pipeline("logs", "exporters"))
+                .contains("forward/loki.logs.export", "otlp_http/second");
+        assertThat(pipeline("logs", "receivers"))
+                .contains("file_log/log-files")
+                .anyMatch(id -> id.contains("shop"));
+        assertThat(CommandRun.in(folder, "fmt", "--check").exitCode()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"loki --param=endpoint=http://a/otlp", "journald", "nginx", "honeycomb"})
+    void theAdviceForABlueprintWithoutAPipelineGivesAValidOne(String words, @TempDir Path other)
+            throws IOException {
+        Path blueprint = Files.writeString(other.resolve("b.yaml"), HEAD + "  displayName: New\n");
+        String[] command = ("add --blueprint linux-host " + words).split(" ");
+
+        CommandRun refused = CommandRun.in(other, command);
+
+        assertThat(refused.exitCode()).isOne();
+        Files.writeString(
+                blueprint, HEAD + refused.err().substring(refused.err().indexOf("  sources:")));
+        CommandRun.object(
+                other,
+                "f.yaml",
+                "Fleet",
+                "f",
+                "blueprint: linux-host\nselector: {matchAttributes: {a: b}}");
+        CommandRun rendered = CommandRun.in(other, "render", "--attr", "a=b");
+        assertThat(rendered.exitCode()).as(rendered.transcript()).isZero();
+        assertThat(rendered.out()).contains(words.split(" ")[0]);
+        assertThat(
+                        CommandRun.in(
+                                        other,
+                                        "add",
+                                        "otlp-http",
+                                        "--blueprint=linux-host",
+                                        "--param=endpoint=https://b")
+                                .err())
+                .isEmpty();
     }
 
     @ParameterizedTest

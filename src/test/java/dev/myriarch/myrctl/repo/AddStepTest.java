@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.CommandRun;
+import dev.myriarch.testing.PastedCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,10 @@ final class AddStepTest {
 
     private String add(String words) {
         return run("add " + words + " --blueprint linux-host");
+    }
+
+    private void paste(String blueprint, String words) {
+        PastedCopy.add(folder, blueprint, words.split(" "));
     }
 
     private String refused(String words) {
@@ -109,47 +114,55 @@ final class AddStepTest {
                         "windowsEventLogEnabled: false");
     }
 
-    /** The IDs, their order and the parameters are those of release 03ced3f2. */
     @Test
-    void scriptForTheReleasedInitAndAddStillWorks() throws IOException {
+    void anEntryIsWrittenAsAStepWithoutTheWordAndRemoveSecretsAsAMask() throws IOException {
         Path blueprint = start();
         add("drop-debug-logs");
         add("parse-json --param source=shop");
         assertThat(add("drop-logs-by-field --name health --param field=path --param value=/health"))
-                .contains(
-                        "added the fragment health",
-                        "parameters: healthEnabled, healthValue, healthMatch");
-        add("remove-secrets");
-        assertThat(processors(" --param healthValue=/ping --param dropDebugLogsMinSeverity=WARN"))
+                .contains("added the step health");
+        assertThat(add("remove-secrets --param textPatterns=ORD-.+"))
+                .contains("added the step mask");
+        assertThat(processors(""))
                 .containsSubsequence(
                         "transform/parse-json",
                         "filter/drop-debug-logs",
                         "filter/drop-logs-by-field.health",
-                        "redaction/remove-secrets");
-        assertThat(processors(" --param healthEnabled=false"))
-                .doesNotContain("filter/drop-logs-by-field.health");
-        assertThat(Files.readString(blueprint)).doesNotContain("steps:");
+                        "transform/mask");
+        assertThat(Files.readString(blueprint))
+                .contains("with: {patterns: ['ORD-.+']}")
+                .doesNotContain("fragments:");
+    }
+
+    @Test
+    void aMaskOfMetricsTakesItsKeyFromAHostSecret() {
+        start();
+        assertThat(add("mask --param metrics=true --host-secrets"))
+                .contains("the host secret mask-hash-key");
+        assertThat(run("render --sample linux"))
+                .contains("${file:/etc/myriarch/collector-secrets/current/mask-hash-key}")
+                .doesNotContain("MASK_HASH_KEY");
+        run("fmt --check");
     }
 
     @Test
     void parserRunsBeforePastedFragmentsThatNeedItsFields() {
-        start();
-        add("mask-field --param field=user --param source=shop");
+        run("init");
+        paste("linux-host", "log-files --name=shop include=/a.log");
+        paste("linux-host", "mask-field field=user source=shop");
         assertThat(add("step parse-json --param source=shop"))
                 .contains("now also list transform/mask-field");
         assertThat(processors(""))
                 .endsWith("transform/parse-json", "transform/mask-field", "resource/unmark.source");
         assertThat(processors(" --param maskFieldEnabled=false"))
                 .endsWith("transform/parse-json", "resource/unmark.source");
-        assertThat(refused("delete-field --param field=a"))
-                .contains("myrctl add step delete-field");
-        assertThat(add("remove-secrets")).contains("the fragment runs before the steps");
+        assertThat(add("kubernetes-attributes")).contains("the fragment runs before the steps");
     }
 
     @Test
     void processorThatAChildLeavesOutDoesNotBecomeAStep() throws IOException {
         Path blueprint = start();
-        add("drop-debug-logs");
+        paste("linux-host", "drop-debug-logs");
         Files.writeString(
                 blueprint.resolveSibling("child.yaml"),
                 """
@@ -166,7 +179,7 @@ final class AddStepTest {
     @Test
     void parserDoesNotMoveBehindTheMaskOfAChild() throws IOException {
         Path child = start().resolveSibling("child.yaml");
-        add("parse-json");
+        paste("linux-host", "parse-json");
         Files.writeString(
                 child,
                 """
@@ -176,7 +189,7 @@ final class AddStepTest {
                 spec:
                   extends: linux-host
                 """);
-        run("add mask-field --param field=user --blueprint child");
+        paste("child", "mask-field field=user");
         String drop = "step drop-logs-by-text --param text=ping";
         assertThat(refused(drop)).contains("after transform/mask-field in blueprint child");
 
@@ -226,7 +239,9 @@ final class AddStepTest {
 
     @Test
     void fixRenamesTheComponentsThatStepsName() throws IOException {
-        Path blueprint = start();
+        run("init");
+        paste("linux-host", "log-files --name=shop include=/a.log");
+        Path blueprint = folder.resolve("gitops/blueprints/linux-host.yaml");
         Files.writeString(
                 blueprint,
                 Files.readString(blueprint).replace("file_log/", "filelog/")

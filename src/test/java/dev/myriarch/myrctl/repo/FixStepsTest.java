@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.repo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.myrctl.CommandRun;
+import dev.myriarch.testing.PastedCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,7 +114,7 @@ final class FixStepsTest {
     @Test
     void counterGetsTheSuccessorOfBatchOnlyWhenTheSampleAgentsHaveIt() throws IOException {
         CommandRun.in(folder, "init");
-        CommandRun.in(folder, "add", "count-logs", "--blueprint=linux-host", "--param=metric=n");
+        PastedCopy.add(folder, "linux-host", "count-logs", "metric=n");
         assertThat(CommandRun.in(folder, "fix").out()).endsWith("nothing to change\n");
         Path sample = folder.resolve("gitops/samples/agents/linux.yaml");
         Files.writeString(

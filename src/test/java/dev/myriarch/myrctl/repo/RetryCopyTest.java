@@ -66,7 +66,8 @@ final class RetryCopyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"step sample-logs --param=percent=5", "parse-json", "journald"})
+    @ValueSource(
+            strings = {"step sample-logs --param=percent=5", "parse-json", "kubernetes-attributes"})
     void additionToAnOlderBlueprintBringsTheFragment(String entry) throws IOException {
         asOlderRepository();
 
@@ -75,6 +76,35 @@ final class RetryCopyTest {
 
         assertThat(covered()).contains("file_log/own");
         assertThat(run("fix")).doesNotContain("copy-for-retry");
+    }
+
+    @Test
+    void sourceBringsTheExporterWithoutAFragment() throws IOException {
+        asOlderRepository();
+
+        run("add", "journald", "--blueprint=linux-host");
+
+        assertThat(covered()).contains("file_log/own", "journald");
+        assertThat(directory.resolve(BLUEPRINT)).content().doesNotContain("copy-for-retry");
+        assertThat(run("fix")).doesNotContain("copy-for-retry");
+    }
+
+    @Test
+    void destinationBringsTheFragmentForTheReceiverOfAChild() throws IOException {
+        edit(text -> text.replace("      nop/copy-for-retry: {}\n", ""));
+        CommandRun.object(
+                directory,
+                "gitops/child.yaml",
+                "Blueprint",
+                "child",
+                "extends: linux-host\n" + OWN_COMPONENTS.indent(-2));
+
+        assertThat(run("add", "loki", "--blueprint=linux-host", "--param=endpoint=http://a/otlp"))
+                .contains("also gets the fragment copy-for-retry");
+
+        assertThat(directory.resolve(BLUEPRINT))
+                .content()
+                .contains("- name: copy-for-retry", "- use: loki");
     }
 
     @Test

@@ -62,7 +62,7 @@ final class ValidateCommandTest {
         assertThat(run.exitCode()).isEqualTo(0);
         assertThat(run.err().lines())
                 .containsExactly(
-                        "components checked: 2 fully, 12 partly, 2 not at all",
+                        "components checked: 3 fully, 13 partly, 2 not at all",
                         "  not at all: receivers::windowseventlog/application, receivers::windowseventlog/system",
                         "to check the rest on a real collector: myrctl validate examples/quickstart --strict --collector PATH");
         assertThat(run.out().lines())

@@ -11,6 +11,7 @@ import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
+import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.fleet.blueprint.render.RenderRequest.AgentContext;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.api.GitopsBodies;
@@ -85,30 +86,26 @@ public final class CatalogueHandlers {
                                 new InstanceName(body.name().orElse(entry.name())),
                                 body.parameters().orElse(Map.of()),
                                 body.pipelines().orElse(List.of()))
+                        .orSuccessor()
                         .fittedTo(snapshot);
+        if (body.asStep().orElse(false) && !StepEntries.isStep(wanted.entry())) {
+            throw new MyriarchException(
+                    ErrorCode.VALIDATION_FAILED, StepEntries.bundled().notFound(entry.name()));
+        }
         VisibleBlueprints visible = new VisibleBlueprints(snapshot, scope);
         Optional<AgentContext> member = members.apply(snapshot, fleet.name());
         return limiter.take(timedOut ->
-                ApiResponse.json(
-                        preview(
-                                        visible,
-                                        fleet,
-                                        wanted,
-                                        body.asStep().orElse(false),
-                                        member,
-                                        timedOut)
-                                .toValue()));
+                ApiResponse.json(preview(visible, fleet, wanted, member, timedOut).toValue()));
     }
 
     private CataloguePreviewDto preview(
             VisibleBlueprints visible,
             Fleet fleet,
             AdditionRequest wanted,
-            boolean asStep,
             Optional<AgentContext> member,
             BooleanSupplier timedOut) {
         Snapshot snapshot = visible.snapshot();
-        PlannedAddition addition = PlannedAddition.plan(snapshot, wanted, asStep);
+        PlannedAddition addition = PlannedAddition.plan(snapshot, wanted);
         // Without members, a new host that has the attributes which the selector requires.
         AgentContext agent =
                 member.orElseGet(() ->
@@ -126,7 +123,7 @@ public final class CatalogueHandlers {
                     case RenderResult.Rendered rendered -> rendered.warnings();
                     case RenderResult.Failed failed -> failed.findings();
                 };
-        return CataloguePreviewDto.withCommand(wanted.command(asStep))
+        return CataloguePreviewDto.withCommand(wanted.command())
                 .blueprint(wanted.blueprint())
                 .file(addition.target().meta().origin().file())
                 .fleets(visible.fleetsBelow(wanted.blueprint()))

@@ -2,11 +2,13 @@ package dev.myriarch.delivery.edit.blueprint;
 
 import dev.myriarch.delivery.catalogue.Addition;
 import dev.myriarch.delivery.catalogue.PlannedAddition;
+import dev.myriarch.delivery.catalogue.ReferenceAddition;
 import dev.myriarch.delivery.catalogue.StepAddition;
 import dev.myriarch.delivery.edit.yaml.SourceFile;
 import dev.myriarch.fleet.gitops.model.ObjectKind;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.schema.ObjectOrder;
+import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
@@ -21,7 +23,8 @@ public final class BlueprintFileEdit {
     private BlueprintFileEdit() {}
 
     /**
-     * @throws FormatException when the blueprint's layout leaves no place for new lines
+     * @throws FormatException when the blueprint's layout leaves no place for new fragments
+     * @throws MyriarchException when it leaves none for a step, source or destination
      */
     public static RepositoryFile apply(RepositoryFile file, PlannedAddition addition) {
         String blueprint = addition.target().name();
@@ -29,6 +32,8 @@ public final class BlueprintFileEdit {
                 switch (addition) {
                     case Addition pasted ->
                             append(file, blueprint, "parameters", pasted.parameters());
+                    case ReferenceAddition added ->
+                            ReferenceFileEdit.add(file, blueprint, added.reference());
                     case StepAddition step -> StepFileEdit.add(file, step);
                 };
         return addition.fragments().isEmpty()

@@ -186,6 +186,14 @@ public final class Draft {
         return base.scopes();
     }
 
+    /** The source or destination that a component is part of, if the scope can rewrite it. */
+    Optional<ReferenceForm> ownReference(String id) {
+        DraftFiles files = requireFiles();
+        return files.rendering()
+                .reference(id)
+                .filter(form -> ReferenceEdits.lock(files, scope().orElseThrow(), form).isEmpty());
+    }
+
     /** The operation that added a component, if no later one has changed its settings. */
     Optional<DraftOperation.Add> additionOf(String id) {
         List<Value> settings = requireFiles().rendering().settings(id);

@@ -17,6 +17,7 @@ import dev.myriarch.fleet.gitops.parse.RepositoryParser;
 import dev.myriarch.lib.base.Brand;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.format.FormatException;
+import dev.myriarch.platform.domain.IssueCode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A repository's files in memory, and what they render for the edited fleet. Each change gives a
@@ -75,8 +77,14 @@ record DraftFiles(
         files.put(file.path(), file);
         ParsedRepository parsed =
                 RepositoryParser.parse(List.copyOf(files.values()), TimeBudget.UNLIMITED, cache);
+        Snapshot changed = parsed.snapshot(snapshot().revision());
+        // A blueprint with an invalid reference has no layers, which every later edit needs.
+        Stream<Issue> ofReferences =
+                changed.blueprints().findings().stream()
+                        .filter(each -> each.code() == IssueCode.INVALID_REFERENCE)
+                        .map(Issue::of);
         List<Issue> errors =
-                parsed.issues().stream()
+                Stream.concat(parsed.issues().stream(), ofReferences)
                         .filter(Issue::isError)
                         .map(snapshot().secrets()::redact)
                         .toList();
@@ -85,7 +93,7 @@ record DraftFiles(
         }
         FleetRendering next =
                 rendering
-                        .in(parsed.snapshot(snapshot().revision()))
+                        .in(changed)
                         .orElseThrow(() ->
                                 new EditRejectedException(
                                         "the edit removes the open fleet; rename or delete a fleet in your own editor"));

@@ -6,13 +6,14 @@ import dev.myriarch.lib.base.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** One edit, with what it needs to apply again after the files on disk have changed. */
 sealed interface DraftOperation {
     /** In the imperative. It has no values, which may come from records. */
     String title();
 
-    /** The title with the values of a step. Other settings can hold credentials. */
+    /** The title with the arguments of an entry. Other settings can hold credentials. */
     default String detail() {
         return title();
     }
@@ -65,6 +66,58 @@ sealed interface DraftOperation {
         @Override
         public String detail() {
             return "Change \"%s\" to \"%s\"".formatted(seen.detail(), seen.with(values).detail());
+        }
+    }
+
+    /**
+     * Gives a saved source or destination other arguments or pipelines.
+     *
+     * @param values only those that differ
+     */
+    record ChangeReference(ReferenceForm seen, Map<String, String> values)
+            implements DraftOperation {
+        @Override
+        public String title() {
+            return "Change %s of %s".formatted(String.join(", ", values.keySet()), seen.subject());
+        }
+
+        @Override
+        public String detail() {
+            return "Change %s: %s"
+                    .formatted(
+                            seen.subject(),
+                            values.keySet().stream()
+                                    .map(name ->
+                                            "%s from %s to %s"
+                                                    .formatted(
+                                                            name,
+                                                            shown(name, seen.values()),
+                                                            shown(name, values)))
+                                    .collect(Collectors.joining("; ")));
+        }
+
+        private static String shown(String name, Map<String, String> values) {
+            String text = values.getOrDefault(name, "");
+            return text.isEmpty() ? "empty" : StepForm.withoutSecrets(name, text);
+        }
+    }
+
+    record RemoveReference(ReferenceForm seen) implements DraftOperation {
+        @Override
+        public String title() {
+            return "Remove " + seen.subject();
+        }
+
+        @Override
+        public List<String> losses() {
+            return seen.entry().configuration().state().isPresent()
+                            && seen.entry().category() == CatalogueEntry.Category.DESTINATION
+                    ? List.of(
+                            "%s: Its queue stays on each host's disk, and is sent only if the name %s returns."
+                                    .formatted(
+                                            seen.entry().description().title(),
+                                            seen.reference().name()))
+                    : List.of();
         }
     }
 

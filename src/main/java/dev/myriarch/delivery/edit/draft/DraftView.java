@@ -83,11 +83,7 @@ record DraftView(
                                 section,
                                 pipeline.getValue().at(section).textsOrEmpty().stream()
                                         .filter(id -> !id.equals(ExportNames.COPY_GUARD))
-                                        .map(id ->
-                                                component(section, id)
-                                                        .with(
-                                                                "locked",
-                                                                "remove a source or destination in the YAML")));
+                                        .map(id -> endpoint(section, id)));
                     }
                     return object.with(
                             "processors",
@@ -109,6 +105,20 @@ record DraftView(
                 .toList();
     }
 
+    private PageObject endpoint(String section, String id) {
+        return component(section, id)
+                .with(
+                        "locked",
+                        files.rendering()
+                                .reference(id)
+                                .map(form ->
+                                        ReferenceEdits.lock(
+                                                        files, draft.scope().orElseThrow(), form)
+                                                .orElse(""))
+                                .orElse(
+                                        "this is the blueprint's own configuration; remove it in the YAML"));
+    }
+
     private PageObject item(String pipeline, PipelineItem item) {
         PageObject view =
                 item.form()
@@ -122,7 +132,7 @@ record DraftView(
     }
 
     private PageObject step(PipelineItem item, StepForm form) {
-        return located(item.id(), item.step().orElseThrow().step().origin())
+        return located(item.id(), item.step().orElseThrow().step().origin(), isNew(item.id()))
                 .with("components", item.processors())
                 .with("title", form.title())
                 .with("loses", form.losses())
@@ -134,15 +144,48 @@ record DraftView(
                                 form.values()));
     }
 
-    private PageObject located(String id, Origin origin) {
+    private static PageObject located(String id, Origin origin, boolean isNew) {
         return new PageObject()
                 .with("id", id)
                 .with("file", origin.file())
                 .with("line", Value.of(origin.line()))
-                .with("isNew", Value.of(draft.before().orElseThrow().settings(id).isEmpty()));
+                .with("isNew", Value.of(isNew));
+    }
+
+    private boolean isNew(String id) {
+        return draft.before().orElseThrow().settings(id).isEmpty();
+    }
+
+    /** Of an inherited one, the form has the parameters, which the fleet can set. */
+    private PageObject reference(String id, ReferenceForm form) {
+        String name = form.reference().name();
+        return located(
+                        id,
+                        form.reference().origin(),
+                        draft.before().orElseThrow().referenceNamed(name).isEmpty())
+                .with("reference", name)
+                .with("components", List.of(id))
+                .with("title", form.entry().description().title())
+                .with(
+                        "loses",
+                        losses(id, Optional.of(form.entry())).stream()
+                                .map(form.name()::expand)
+                                .toList())
+                .with(
+                        "fields",
+                        draft.ownReference(id).isPresent()
+                                ? form.fields(files.rendering().pipelines().keySet())
+                                : fields(form.parameters().keySet()));
     }
 
     private PageObject component(String section, String id) {
+        return files.rendering()
+                .reference(id)
+                .map(form -> reference(id, form))
+                .orElseGet(() -> written(section, id));
+    }
+
+    private PageObject written(String section, String id) {
         FleetRendering rendering = files.rendering();
         String defining =
                 rendering.config().at(section).entriesOrEmpty().containsKey(id)
@@ -173,7 +216,7 @@ record DraftView(
                                         .filter(each ->
                                                 each.category()
                                                         == CatalogueEntry.Category.PROCESSING));
-        return located(id, origin)
+        return located(id, origin, isNew(id))
                 .with("components", List.of(id))
                 .with("title", entry.map(each -> each.description().title()).orElse(id))
                 .with("loses", losses(id, entry.or(() -> StepOrder.entryOf(id))))

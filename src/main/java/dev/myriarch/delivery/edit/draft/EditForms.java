@@ -88,6 +88,13 @@ public final class EditForms {
                 : parameter.constraints().at("enum").elementsOrEmpty();
     }
 
+    /** A list of which the user selects some elements. */
+    static PageObject choices(String name, List<String> choices, String value) {
+        return field(name, "list", "", true, Value.ofTexts(choices).elementsOrEmpty())
+                .with("value", value)
+                .with("example", "");
+    }
+
     static PageObject field(BlueprintParameter parameter, String value) {
         return field(
                         parameter.name(),

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.edit.draft;
 
 import dev.myriarch.fleet.blueprint.Chain;
 import dev.myriarch.fleet.blueprint.Finding;
+import dev.myriarch.fleet.blueprint.Fragment;
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.fleet.blueprint.render.Provenance;
 import dev.myriarch.fleet.blueprint.render.RenderRequest;
@@ -145,6 +146,31 @@ public record FleetRendering(
                 .findFirst();
     }
 
+    /** The source or destination that defines the receiver, processor, exporter or connector. */
+    Optional<ReferenceForm> reference(String id) {
+        return chain().layers().stream()
+                .flatMap(each -> each.fragments().stream())
+                .filter(Fragment::isGenerated)
+                .filter(each ->
+                        Stream.concat(SECTIONS.stream(), Stream.of("connectors"))
+                                .anyMatch(section ->
+                                        each.config().find(List.of(section, id)).isPresent()))
+                .flatMap(each -> referenceNamed(each.name().split("\\.", 2)[0]).stream())
+                .findFirst();
+    }
+
+    Optional<ReferenceForm> referenceNamed(String name) {
+        return references().filter(each -> each.reference().name().equals(name)).findFirst();
+    }
+
+    /** Also the inherited ones, and those that are turned off. */
+    Stream<ReferenceForm> references() {
+        return chain().layers().stream()
+                .flatMap(layer ->
+                        layer.references().stream()
+                                .map(each -> new ReferenceForm(layer.name(), each)));
+    }
+
     /** The IDs of all components and steps. */
     Stream<String> ids() {
         return Stream.concat(
@@ -154,10 +180,12 @@ public record FleetRendering(
     }
 
     /**
-     * The arguments of the step with this ID, or else the settings of each component that has it.
+     * The arguments of the step, source or destination that the ID belongs to, or else the settings
+     * of each component that has it.
      */
     List<Value> settings(String id) {
         return step(id).map(each -> List.<Value>of(new Value.Mapping(each.step().arguments())))
+                .or(() -> reference(id).map(each -> List.of(each.reference().fields())))
                 .orElseGet(
                         () -> sections().flatMap(each -> Stream.ofNullable(each.get(id))).toList());
     }

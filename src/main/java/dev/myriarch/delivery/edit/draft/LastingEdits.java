@@ -15,11 +15,20 @@ record LastingEdits(FleetRendering onDisk, List<Draft.Outcome> outcomes) {
 
     private boolean lasts(int index) {
         return switch (outcomes.get(index).operation()) {
-            case DraftOperation.Add _ -> {
+            case DraftOperation.Add add -> {
                 List<String> added = added(index);
-                yield added.isEmpty() || added.stream().anyMatch(id -> remains(id, index));
+                // Several destinations share some components.
+                yield after(index)
+                        .referenceNamed(add.name().text())
+                        .map(form -> remains(form, index))
+                        .orElseGet(() ->
+                                added.isEmpty()
+                                        || added.stream().anyMatch(id -> remains(id, index)));
             }
             case DraftOperation.ChangeStep change -> remains(change.step(), index);
+            case DraftOperation.ChangeReference change -> remains(change.seen(), index);
+            case DraftOperation.RemoveReference remove ->
+                    has(onDisk, remove.seen()) || remains(remove.seen(), index);
             case DraftOperation.Move move -> remains(move.step(), index);
             case DraftOperation.Remove remove ->
                     has(onDisk, remove.step()) || remains(remove.step(), index);
@@ -42,6 +51,14 @@ record LastingEdits(FleetRendering onDisk, List<Draft.Outcome> outcomes) {
 
     private boolean remains(String id, int from) {
         return IntStream.range(from, outcomes.size()).allMatch(each -> has(after(each), id));
+    }
+
+    private boolean remains(ReferenceForm form, int from) {
+        return IntStream.range(from, outcomes.size()).allMatch(each -> has(after(each), form));
+    }
+
+    private static boolean has(FleetRendering rendering, ReferenceForm form) {
+        return rendering.referenceNamed(form.reference().name()).isPresent();
     }
 
     private FleetRendering after(int index) {

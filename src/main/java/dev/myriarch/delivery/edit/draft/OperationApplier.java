@@ -1,24 +1,22 @@
 package dev.myriarch.delivery.edit.draft;
 
-import dev.myriarch.delivery.catalogue.Addition;
-import dev.myriarch.delivery.catalogue.AdditionPlanner;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.ChartValues;
 import dev.myriarch.delivery.catalogue.FieldNotes;
-import dev.myriarch.delivery.catalogue.RetryCopyFragment;
-import dev.myriarch.delivery.catalogue.StepAddition;
+import dev.myriarch.delivery.catalogue.PlannedAddition;
 import dev.myriarch.delivery.edit.blueprint.BlueprintFileEdit;
 import dev.myriarch.delivery.edit.yaml.SourceFile;
 import dev.myriarch.fleet.blueprint.entry.ArgumentFields;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
-import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Applies one operation to the files. Pure, apart from the notes that it collects for the user. */
 record OperationApplier(EditScope scope, List<String> notes) {
@@ -29,6 +27,10 @@ record OperationApplier(EditScope scope, List<String> notes) {
                 case DraftOperation.SetParameters set ->
                         new ParameterEdit(scope, notes).apply(files, set);
                 case DraftOperation.ChangeStep change -> change(files, change);
+                case DraftOperation.ChangeReference change ->
+                        new ReferenceEdits(scope, notes).change(files, change);
+                case DraftOperation.RemoveReference remove ->
+                        new ReferenceEdits(scope, notes).remove(files, remove);
                 case DraftOperation.EditText edit -> editText(files, edit);
                 case DraftOperation.Move move -> move(files, move);
                 case DraftOperation.Remove remove -> remove(files, remove);
@@ -41,24 +43,19 @@ record OperationApplier(EditScope scope, List<String> notes) {
 
     private DraftFiles add(DraftFiles files, DraftOperation.Add add) {
         Snapshot snapshot = files.snapshot();
-        // A step for a pipeline that only forwards goes where "myrctl add" puts it: behind it.
+        Map<String, String> values = new TreeMap<>(add.values());
         List<String> pipelines =
-                add
-                        .pipeline()
-                        .filter(id ->
-                                add.entry().signals().contains(id.split("/", 2)[0])
-                                        && (add.entry().category()
-                                                        == CatalogueEntry.Category.DESTINATION
-                                                || !onlyForwards(files.rendering(), id)))
-                        .stream()
-                        .toList();
+                Optional.ofNullable(values.remove(ReferenceForm.PIPELINES))
+                        .map(ReferenceForm::pipelines)
+                        .orElseGet(() -> openPipeline(files.rendering(), add).stream().toList());
         AdditionRequest request =
                 new AdditionRequest(
                                 add.entry(),
                                 files.blueprint().name(),
                                 add.name(),
-                                add.values(),
+                                values,
                                 pipelines)
+                        .orSuccessor()
                         .fittedTo(snapshot);
 
         notes.addAll(FieldNotes.of(snapshot, request));
@@ -74,15 +71,20 @@ record OperationApplier(EditScope scope, List<String> notes) {
                     "upgrade the Helm release before the merge; \"myrctl add %s\" prints the values"
                             .formatted(add.entry().name()));
         }
-        if (StepEntries.isStep(add.entry())) {
-            StepAddition step = StepAddition.plan(snapshot, request);
-            notes.addAll(step.notes());
-            return files.editBlueprintFile(file -> BlueprintFileEdit.apply(file, step));
-        }
-        Addition addition =
-                RetryCopyFragment.appendTo(AdditionPlanner.plan(snapshot, request), snapshot);
+        PlannedAddition addition = PlannedAddition.plan(snapshot, request);
         notes.addAll(addition.notes());
         return files.editBlueprintFile(file -> BlueprintFileEdit.apply(file, addition));
+    }
+
+    /**
+     * A step for a pipeline that only forwards goes where {@code myrctl add} puts it: behind it.
+     */
+    private static Optional<String> openPipeline(FleetRendering rendering, DraftOperation.Add add) {
+        return add.pipeline()
+                .filter(id -> add.entry().signals().contains(id.split("/", 2)[0]))
+                .filter(id ->
+                        add.entry().category() == CatalogueEntry.Category.DESTINATION
+                                || !onlyForwards(rendering, id));
     }
 
     private DraftFiles change(DraftFiles files, DraftOperation.ChangeStep change) {

@@ -1,10 +1,12 @@
 package dev.myriarch.delivery.edit.draft;
 
 import dev.myriarch.fleet.blueprint.Fragment;
+import dev.myriarch.fleet.blueprint.Reference;
 import dev.myriarch.fleet.blueprint.Step;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
+import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.lib.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,17 +28,23 @@ record OperationReader(Draft draft, FleetRendering shown, ShownFields fields) {
                             request.text("file"),
                             TextPatch.between(request.text("before"), request.text("text")));
             case "move" -> move(request);
-            case "remove" ->
-                    new DraftOperation.Remove(
-                            request.text("pipeline"),
-                            request.text("step"),
-                            shown.settings(request.text("step")),
-                            shown.item(request.text("pipeline"), request.text("step")).form());
+            case "remove" -> remove(request);
             case "scope" -> scope(request);
             default ->
                     throw request.invalid(
                             "type", "must be add, parameters, yaml, move, remove or scope");
         };
+    }
+
+    private DraftOperation remove(JsonObject request) {
+        String pipeline = request.text("pipeline");
+        String id = request.text("step");
+        return shown.reference(id)
+                .filter(_ -> !shown.processors(pipeline).contains(id))
+                .<DraftOperation>map(DraftOperation.RemoveReference::new)
+                .orElseGet(() ->
+                        new DraftOperation.Remove(
+                                pipeline, id, shown.settings(id), shown.item(pipeline, id).form()));
     }
 
     private DraftOperation add(JsonObject request) {
@@ -53,10 +61,13 @@ record OperationReader(Draft draft, FleetRendering shown, ShownFields fields) {
         // Of all related blueprints: a parent's fragment would merge with a child's of that name.
         Set<String> taken =
                 shown.relatedBlueprints()
+                        .map(BlueprintObject::blueprint)
                         .flatMap(each ->
-                                Stream.concat(
-                                        each.blueprint().fragments().stream().map(Fragment::name),
-                                        each.blueprint().steps().stream().map(Step::name)))
+                                Stream.of(
+                                        each.fragments().stream().map(Fragment::name),
+                                        each.steps().stream().map(Step::name),
+                                        each.references().stream().map(Reference::name)))
+                        .flatMap(names -> names)
                         .collect(Collectors.toSet());
         String name = entry.name();
         for (int number = 2; taken.contains(name); number++) {
@@ -67,7 +78,8 @@ record OperationReader(Draft draft, FleetRendering shown, ShownFields fields) {
     }
 
     /**
-     * Empty unless the ID is that of a step, or of a component that the draft has added.
+     * Empty unless the ID is that of a step, or of a component that the draft has added or that is
+     * part of a source or destination of the edited blueprint.
      *
      * @param names translates the fields among the values
      */
@@ -80,6 +92,14 @@ record OperationReader(Draft draft, FleetRendering shown, ShownFields fields) {
             return Optional.of(
                     new DraftOperation.Amend(
                             added.get().name(), names.translate(added.get().entry(), typed)));
+        }
+        Optional<ReferenceForm> reference = draft.ownReference(id);
+        if (reference.isPresent()) {
+            typed.entrySet().removeAll(reference.get().values().entrySet());
+            return Optional.of(
+                    new DraftOperation.ChangeReference(
+                            reference.get(),
+                            new TreeMap<>(names.translate(reference.get().entry(), typed))));
         }
         return shown.step(id)
                 .map(saved -> {

@@ -82,16 +82,7 @@ record ParameterEdit(EditScope scope, List<String> notes) {
         if (source == ParameterValue.Source.DEFAULT
                 && before.missingBlueprint(scope).isEmpty()
                 && declared.origin().object().equals(before.blueprint().key())) {
-            return before.edit(
-                    before.blueprint(),
-                    (editor, spec) ->
-                            spec.below("parameters")
-                                    .flatMap(YamlLocation::children)
-                                    .filter(each ->
-                                            each.below("name")
-                                                    .anyMatch(key -> key.text().equals(name)))
-                                    .forEach(
-                                            each -> DraftFiles.put(editor, each, "default", yaml)));
+            return setDefault(before, name, value);
         }
         DraftFiles files = before;
         for (Fleet fleet : alike) {
@@ -113,6 +104,26 @@ record ParameterEdit(EditScope scope, List<String> notes) {
                                                                                     name, yaml))));
         }
         return files;
+    }
+
+    /** That of a source's or destination's parameter is its argument. */
+    private DraftFiles setDefault(DraftFiles before, String name, Value value) {
+        for (ReferenceForm form : before.rendering().references().toList()) {
+            String argument = form.parameters().get(name);
+            if (argument != null && form.blueprint().equals(before.blueprint().name())) {
+                return new ReferenceEdits(scope, notes)
+                        .change(before, form, Map.of(argument, EditForms.text(value)));
+            }
+        }
+        String yaml = ParameterValues.yaml(value);
+        return before.edit(
+                before.blueprint(),
+                (editor, spec) ->
+                        spec.below("parameters")
+                                .flatMap(YamlLocation::children)
+                                .filter(each ->
+                                        each.below("name").anyMatch(key -> key.text().equals(name)))
+                                .forEach(each -> DraftFiles.put(editor, each, "default", yaml)));
     }
 
     private static Optional<Value> ownValue(Fleet fleet, String name) {

@@ -6,7 +6,6 @@ import dev.myriarch.delivery.edit.blueprint.StepFileEdit;
 import dev.myriarch.delivery.edit.yaml.YamlLocation;
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.fleet.blueprint.Step;
-import dev.myriarch.fleet.blueprint.render.RenderedStep;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import java.util.List;
@@ -18,21 +17,33 @@ import java.util.Optional;
 record StepEdits(String pipeline) {
     /** Why the scope cannot edit an item. A blueprint has no way to change a step of its parent. */
     static Optional<String> lock(DraftFiles files, EditScope scope, PipelineItem item) {
-        return item.step()
-                .map(RenderedStep::blueprint)
-                .filter(owner ->
-                        files.missingBlueprint(scope).isPresent()
-                                || !owner.equals(files.blueprint().name()))
-                .map(owner ->
-                        "this step is shared by every fleet of the blueprint %s; %s"
-                                .formatted(
-                                        owner,
-                                        EditScope.offered(files.rendering()).stream()
-                                                                .anyMatch(each ->
-                                                                        each.child().isEmpty())
-                                                        && owner.equals(files.blueprint().name())
-                                                ? "to change it for all of them, choose that under \"Apply to\""
-                                                : "change it in that blueprint"));
+        return files.rendering()
+                .reference(item.id())
+                .map(form -> "this processor is part of " + form.subject())
+                .or(() ->
+                        item.step().flatMap(step -> lock(files, scope, "step", step.blueprint())));
+    }
+
+    /**
+     * @param kind step, source or destination
+     * @param owner the blueprint that lists it
+     */
+    static Optional<String> lock(DraftFiles files, EditScope scope, String kind, String owner) {
+        boolean isNamed = owner.equals(files.blueprint().name());
+        if (isNamed && files.missingBlueprint(scope).isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isOffered =
+                EditScope.offered(files.rendering()).stream()
+                        .anyMatch(each -> each.child().isEmpty());
+        return Optional.of(
+                "this %s is shared by every fleet of the blueprint %s; %s"
+                        .formatted(
+                                kind,
+                                owner,
+                                isNamed && isOffered
+                                        ? "to change it for all of them, choose that under \"Apply to\""
+                                        : "change it in that blueprint"));
     }
 
     DraftFiles change(DraftFiles files, DraftOperation.ChangeStep change) {

@@ -2,6 +2,8 @@ package dev.myriarch.delivery.edit.draft;
 
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.ParameterSyntax;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.redaction.SecretRedactor;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,22 +31,31 @@ record StepForm(CatalogueEntry entry, Map<String, String> values) {
         return entry.description().title() + (subjects.isEmpty() ? "" : " (" + subjects + ")");
     }
 
-    /**
-     * The title with the other values, except for the settings of a source or destination, which
-     * can hold credentials.
-     */
+    /** The title with the other values; of a source's or destination's settings, the given ones. */
     String detail() {
+        boolean isStep = entry.category() == CatalogueEntry.Category.PROCESSING;
         String others =
                 entry.parameters().stream()
                         .filter(each ->
                                 !SUBJECTS.contains(each.name()) && !each.name().equals("enabled"))
                         .filter(each ->
-                                entry.category() == CatalogueEntry.Category.PROCESSING
-                                        || each.syntax() != ParameterSyntax.SETTING)
+                                isStep
+                                        || each.syntax() != ParameterSyntax.SETTING
+                                        || values.containsKey(each.name()))
                         .filter(each -> !value(each).isEmpty())
-                        .map(each -> each.name() + " " + value(each))
+                        .map(each ->
+                                each.name()
+                                        + " "
+                                        + (isStep
+                                                ? value(each)
+                                                : withoutSecrets(each.name(), value(each))))
                         .collect(Collectors.joining("; "));
         return title() + (others.isEmpty() ? "" : ": " + others);
+    }
+
+    /** An argument of a source or destination can hold a credential, such as a URL's token. */
+    static String withoutSecrets(String name, String text) {
+        return EditForms.text(SecretRedactor.withoutHashes().redactNamed(name, Value.of(text)));
     }
 
     List<String> losses() {

@@ -45,7 +45,7 @@ public final class BlueprintOutline {
     /**
      * @param blueprints from root to leaf
      */
-    BlueprintOutline(List<Blueprint> blueprints) {
+    public BlueprintOutline(List<Blueprint> blueprints) {
         for (Blueprint blueprint : blueprints) {
             layers.add(
                     new Layer(Condition.ALWAYS, blueprint.config(), blueprint.lists(), List.of()));

@@ -75,7 +75,7 @@ public final class PipelineChoice {
         }
         if (pipelines.isEmpty() && !entry.signals().isEmpty()) {
             throw invalid(
-                    "the blueprint has no %s pipeline for %s; add one with an exporter first"
+                    "the blueprint has no %s pipeline for %s; define one with its receivers and exporters in config"
                             .formatted(String.join(" or ", signals), entry.name()));
         }
         return pipelines;

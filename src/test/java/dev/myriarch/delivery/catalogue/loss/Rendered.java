@@ -2,14 +2,13 @@ package dev.myriarch.delivery.catalogue.loss;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.fleet.blueprint.entry.Catalogue;
-import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.CommandRun;
+import dev.myriarch.testing.PastedCopy;
 import dev.myriarch.testing.SupervisorFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,9 +34,6 @@ record Rendered(Value reference, Value gateway, Value agent) {
                     log_statements:
                       - set(log.attributes["runs"], Concat([log.attributes["runs"], "+"], "")) where "${env:TIER}" == "agent"
             """;
-
-    /** The processing entries that cannot be steps. */
-    private static final List<String> FRAGMENTS = List.of("persistent-queue", "remove-secrets");
 
     static Rendered of(Plan plan, Path directory) throws IOException {
         myrctl(Files.createDirectories(directory), List.of("init"));
@@ -69,7 +65,7 @@ record Rendered(Value reference, Value gateway, Value agent) {
 
     private static Value addAndRender(Plan plan, List<String> lines, Path directory)
             throws IOException {
-        lines.forEach(line -> myrctl(directory, add(line, plan.style())));
+        lines.forEach(line -> add(line, plan.style(), directory));
         if (plan.style() == Plan.Style.RELEASED) {
             removeProtection(directory.resolve(BLUEPRINT));
         }
@@ -87,20 +83,19 @@ record Rendered(Value reference, Value gateway, Value agent) {
         Files.writeString(blueprint, Files.readString(blueprint).replaceAll("(?m)^ +nop/.*\n", ""));
     }
 
-    private static List<String> add(String line, Plan.Style style) {
-        List<String> words = List.of(line.split(" "));
-        CatalogueEntry entry = Catalogue.bundled().entry(words.getFirst());
-        List<String> arguments = new ArrayList<>(List.of("add"));
-        if (style == Plan.Style.STEPS
-                && entry.category() == CatalogueEntry.Category.PROCESSING
-                && !FRAGMENTS.contains(entry.name())) {
-            arguments.add("step");
+    /** Only a copy can be of remove-secrets. */
+    private static void add(String line, Plan.Style style, Path directory) {
+        String[] words = line.split(" ");
+        if (style != Plan.Style.STEPS || words[0].equals("remove-secrets")) {
+            PastedCopy.add(directory, "linux-host", words);
+            return;
         }
-        arguments.addAll(List.of(entry.name(), "--blueprint=linux-host"));
-        words.stream()
+        List<String> arguments =
+                new ArrayList<>(List.of("add", words[0], "--blueprint=linux-host"));
+        Stream.of(words)
                 .skip(1)
                 .forEach(word -> arguments.add(word.startsWith("--") ? word : "--param=" + word));
-        return arguments;
+        myrctl(directory, arguments);
     }
 
     private static String myrctl(Path directory, List<String> arguments) {

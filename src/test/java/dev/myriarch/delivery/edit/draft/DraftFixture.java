@@ -11,6 +11,7 @@ import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.repo.RepositoryFiles;
+import dev.myriarch.testing.PastedCopy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -84,12 +85,8 @@ public final class DraftFixture {
     }
 
     /** Pastes the entry as a fragment into the files on disk. */
-    void paste(String arguments) {
-        CommandRun run =
-                CommandRun.in(
-                        root.resolveSibling(""),
-                        ("add " + arguments + " --blueprint linux-host").split(" "));
-        assertThat(run.exitCode()).as(run.transcript()).isZero();
+    void paste(String words) {
+        PastedCopy.add(root, "linux-host", words.split(" "));
         refresh();
     }
 

@@ -117,7 +117,7 @@ final class DraftTest {
     @Test
     void rejectsBadValuesAndNamesTheLineOfBadYaml(@TempDir Path folder) throws IOException {
         DraftFixture edit = DraftFixture.starter(folder);
-        edit.paste("mask-field --param field=user");
+        edit.paste("mask-field field=user");
 
         Map.of(
                         "queueMiB: '1'",
@@ -191,8 +191,8 @@ final class DraftTest {
                 BLUEPRINT,
                 "processors: [resource/host]",
                 "processors:\n          # first\n          - resource/host # name\n          - memory_limiter");
-        edit.paste("mask-field --param field=a");
-        edit.paste("delete-field --param field=b");
+        edit.paste("mask-field field=a");
+        edit.paste("delete-field field=b");
 
         edit.move("transform/mask-field", 3);
         assertThat(edit.changedLines(BLUEPRINT)).containsExactly("+before: [transform/mask-field]");
@@ -208,8 +208,8 @@ final class DraftTest {
         DraftFixture edit = DraftFixture.starter(folder);
         String blueprint = edit.onDisk(BLUEPRINT);
         String fleet = edit.onDisk(FLEET);
-        edit.paste("sample-logs --param source=otlp");
-        edit.paste("parse-timestamp --param source=otlp --param format=%Y");
+        edit.paste("sample-logs source=otlp");
+        edit.paste("parse-timestamp source=otlp format=%Y");
         edit.editOnDisk(FLEET, "  parameters:\n", "  parameters:\n    sampleLogsPercent: 5\n");
 
         assertThatThrownBy(() -> edit.move("filter/sample-logs", 3))

@@ -75,7 +75,7 @@ final class StepEditsTest {
     @Test
     void movesAndRemovesAllComponentsOfAStep() throws IOException {
         DraftFixture edit = DraftFixture.starter(folder);
-        edit.paste("log-files --param include=/var/log/a.log");
+        edit.paste("log-files include=/var/log/a.log");
         String original = edit.onDisk(BLUEPRINT);
         edit.add("sample-logs", "");
         edit.add("deduplicate-logs", "");
@@ -94,7 +94,7 @@ final class StepEditsTest {
     @Test
     void aPastedProcessorAmongStepsCanStillBeTurnedOffAndRemoved() {
         DraftFixture edit = DraftFixture.starter(folder);
-        edit.paste("delete-field --param field=a");
+        edit.paste("delete-field field=a");
         edit.add("sample-logs", "");
         edit.move("filter/sample-logs", 1);
         assertThat(edit.processors()).endsWith("transform/delete-field");
@@ -128,15 +128,17 @@ final class StepEditsTest {
     @Test
     void aDestinationJoinsOnlyTheOpenPipeline() {
         DraftFixture edit = DraftFixture.starter(folder);
-        edit.add("otlp-http", "endpoint: 'https://second.example.com', minSeverity: ERROR");
+        edit.add(
+                "otlp-http",
+                "endpoint: 'https://second.example.com/?api_key=hunter2', minSeverity: ERROR");
         Map<String, Value> others = new HashMap<>(edit.draft.before().orElseThrow().pipelines());
         others.remove("logs");
         assertThat(edit.draft.after().orElseThrow().pipelines()).containsAllEntriesOf(others);
         assertThat(edit.draft.changes().details())
                 .singleElement()
                 .asString()
-                .contains("minSeverity ERROR")
-                .doesNotContain("example.com");
+                .contains("minSeverity ERROR", "endpoint https://second.example.com")
+                .doesNotContain("hunter2", "queueMiB");
     }
 
     private static void change(DraftFixture edit, String values) {

@@ -2,8 +2,10 @@ package dev.myriarch.fleet.blueprint.entry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.catalogue.AdditionPlanner;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.PlannedAddition;
+import dev.myriarch.delivery.catalogue.RetryCopyFragment;
 import dev.myriarch.delivery.edit.blueprint.StepFileEdit;
 import dev.myriarch.delivery.edit.yaml.SourceFile;
 import dev.myriarch.fleet.blueprint.Chain;
@@ -84,8 +86,16 @@ final class StepVersionsTest {
                         asStep ->
                                 new String(
                                         StepBlueprints.render(
-                                                        PlannedAddition.plan(
-                                                                        snapshot, request, asStep)
+                                                        (asStep
+                                                                        ? PlannedAddition.plan(
+                                                                                snapshot, request)
+                                                                        : RetryCopyFragment
+                                                                                .appendTo(
+                                                                                        AdditionPlanner
+                                                                                                .plan(
+                                                                                                        snapshot,
+                                                                                                        request),
+                                                                                        snapshot))
                                                                 .applyTo(snapshot),
                                                         Map.of())
                                                 .body(),

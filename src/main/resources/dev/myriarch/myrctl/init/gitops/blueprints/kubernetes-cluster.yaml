@@ -1,5 +1,5 @@
 # What the one cluster collector runs: the state of workloads, and events, sent to the gateways. The
-# fragments are from the catalogue, and add their components to the pipelines.
+# sources and destinations add their components to the pipelines.
 apiVersion: myriarch.dev/v1alpha1
 kind: Blueprint
 metadata:

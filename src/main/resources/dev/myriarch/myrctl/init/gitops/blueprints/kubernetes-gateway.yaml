@@ -1,5 +1,5 @@
 # What the gateways run: OTLP from the cluster, sent to the backend. Only they have its credentials. The
-# fragments are from the catalogue, and add their components to the pipelines.
+# destinations add their components to the pipelines.
 apiVersion: myriarch.dev/v1alpha1
 kind: Blueprint
 metadata:

@@ -1,5 +1,5 @@
 # What the agent on each node runs: pod logs, node and pod metrics, and OTLP from the node's pods, sent to
-# the gateways. The fragments are from the catalogue, and add their components to the pipelines.
+# the gateways. The sources, destinations and fragments add their components to the pipelines.
 apiVersion: myriarch.dev/v1alpha1
 kind: Blueprint
 metadata:
