@@ -6121,7 +6121,7 @@ components:
           description: "The named fleets, or else the commit's fleets that the caller may operate"
           items: {$ref: "#/components/schemas/CommitFleetPlan"}
         otherFleets: {type: integer, description: The commit's fleets that the plan leaves out}
-        needsConsent: {type: boolean, description: "The undo removes a required processor, and so needs `allowUnmasked`"}
+        needsConsent: {type: boolean, description: "The action loses or alters masking or a required processor, and so needs `allowUnmasked`"}
         gitRevert: {$ref: "#/components/schemas/GitRevert"}
     CommitFleetPlan:
       type: object
@@ -6148,7 +6148,7 @@ components:
           description: "Default: the commit's fleets that the caller may operate. Required for promote"
           items: {type: string}
         planId: {type: string, maxLength: 64, description: "From the plan, so that the action does nothing else than the plan showed"}
-        allowUnmasked: {type: boolean, description: "Only for undo: consents to the removal of processors that a boundary requires"}
+        allowUnmasked: {type: boolean, description: "Consents to the masking that the plan loses or alters; without it, such an action is rejected"}
         expedite: {type: boolean, description: "Only for undo: as in the revert of a fleet"}
     CommitActionResult:
       type: object
@@ -6207,6 +6207,7 @@ components:
           type: boolean
           description: Skip approvals and maintenance windows, but not waves, checks or freezes
         planId: {type: string, maxLength: 64, description: "From the plan, so that the action does nothing else than the plan showed"}
+        allowUnmasked: {type: boolean, description: "Consents to the masking that the plan loses or alters; without it, such an action is rejected"}
     PromoteFleetRequest:
       type: object
       required: [reason]
@@ -6215,6 +6216,7 @@ components:
         revision: {type: string, maxLength: 128, description: "A waiting revision or its first digits; the latest if omitted"}
         only: {type: string, maxLength: 128, description: "In place of revision: promotes only the files that this revision changed, as a hotfix"}
         planId: {type: string, maxLength: 64, description: "From the promotion plan, so that nothing else is promoted than it showed"}
+        allowUnmasked: {type: boolean, description: "Consents to the masking that the plan loses or alters; without it, such an action is rejected"}
     PromotionPlan:
       type: object
       description: What promoting a revision now would give a fleet
@@ -6362,6 +6364,7 @@ components:
       properties:
         reason: {type: string, maxLength: 1000, description: For the audit log}
         planId: {type: string, maxLength: 64, description: "From the plan, so that the action does nothing else than the plan showed"}
+        allowUnmasked: {type: boolean, description: "Consents to the masking that the plan loses or alters; without it, such an action is rejected"}
     ChangeConnectionRequest:
       type: object
       required: [change, reason]
@@ -8453,8 +8456,8 @@ components:
       required: [name, kind, result]
       properties:
         name: {type: string}
-        kind: {type: string, enum: [data_flow, pipeline, prometheus]}
-        wave: {type: integer, description: "Index of its wave, from 0; absent for data_flow, which covers all waves"}
+        kind: {type: string, enum: [masking, data_flow, pipeline, prometheus], description: "The check `masking` is listed only while a loss has no consent"}
+        wave: {type: integer, description: "Index of its wave, from 0; absent for masking and data_flow, which cover all waves"}
         result: {type: string, enum: [pending, passed, failed, inconclusive]}
     AnalysisFinding:
       type: object

@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.preview;
 
+import dev.myriarch.fleet.masking.MaskingDiff;
+import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutStore.RefChange;
@@ -53,7 +55,7 @@ public record PlannedDeclarations(
         Set<String> partlyChecked = new HashSet<>();
         Map<String, List<RefChange>> changes =
                 changes(sources.rollouts(), active, candidate, preview);
-        changes.keySet().removeIf(fleet -> !isAnalyzed(candidate, fleet));
+        changes.keySet().removeIf(fleet -> !isAnalyzed(candidate, fleet) && !mayLoseMasking(preview, fleet));
         changes.forEach((fleet, all) -> {
             if (all.size() > MAX_CHANGES) {
                 partlyChecked.add(fleet);
@@ -76,16 +78,12 @@ public record PlannedDeclarations(
                                 new PlannedConfigs(
                                         preview.texts(), preview.steps(), sources.rendered()));
                 if (change.isReadable()) {
-                    planner.add(
-                            fleet,
-                            change,
-                            ExpectationRules.of(
-                                    change,
-                                    candidate.declarations(fleet),
-                                    history.renderedFor(agent),
-                                    history.upstreamFor(agent),
-                                    false),
-                            new Lazy<>(() -> history.undo(change, agent)));
+                    Expectations expected = ExpectationRules.of(change, candidate.declarations(fleet), history.renderedFor(agent), history.upstreamFor(agent), false);
+                    if (isAnalyzed(candidate, fleet)) {
+                        planner.add(fleet, change, expected, new Lazy<>(() -> history.undo(change, agent)));
+                    } else {
+                        planner.addMasking(fleet, change, expected);
+                    }
                 } else {
                     partlyChecked.add(fleet);
                 }
@@ -115,6 +113,13 @@ public record PlannedDeclarations(
             }
         }
         return changes;
+    }
+
+    /** Also true for a fleet that has only an unfinished rollout. */
+    private static boolean mayLoseMasking(Preview preview, String fleet) {
+        return preview.fleets().stream()
+                .filter(each -> each.name().equals(fleet) && !each.changes().isEmpty())
+                .allMatch(each -> new MaskingDiff(each.pipelines().masking()).loses());
     }
 
     private static boolean isAnalyzed(Snapshot candidate, String fleet) {

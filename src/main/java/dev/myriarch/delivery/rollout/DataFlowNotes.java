@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout;
 
+import java.util.stream.Stream;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.FindingCode;
@@ -82,8 +83,18 @@ public final class DataFlowNotes {
                 && finding.subject().code() == FindingCode.ITEMS_LOST;
     }
 
-    /** Those of the analysis, or else the volume drop that release 0.3.0 has found. */
+    /** The losses of masking, then the {@link #measured} ones. */
     public static List<CheckFinding> findings(Rollout rollout) {
+        return Stream.concat(rollout.notes().masking().findings().stream(), measured(rollout).stream()).toList();
+    }
+
+    /** Whether the analysis keeps the rollout paused. */
+    public static boolean hasMeasuredPause(Rollout rollout) {
+        return measured(rollout).stream().anyMatch(CheckFinding::pauses);
+    }
+
+    /** Those of the analysis, or else the volume drop that release 0.3.0 has found. */
+    public static List<CheckFinding> measured(Rollout rollout) {
         return rollout.analysis()
                 .map(Analysis::findings)
                 .orElseGet(() ->

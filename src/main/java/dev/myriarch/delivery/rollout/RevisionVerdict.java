@@ -15,7 +15,7 @@ public final class RevisionVerdict {
             case COMPLETED -> onlyFails ? State.FAILING : completed(rollout);
             case PENDING, RUNNING, WAITING_APPROVAL -> onlyFails ? State.FAILING : State.CANDIDATE;
             case PAUSED ->
-                    hasFailure(rollout) || counts.unhealthyBefore() > 0
+                    hasFailure(rollout) || counts.unhealthyBefore() > 0 || !rollout.notes().masking().open().isEmpty()
                             ? State.FAILING
                             : State.CANDIDATE;
             case SUPERSEDED -> hasFailure(rollout) ? State.FAILING : State.CANDIDATE;
@@ -38,6 +38,6 @@ public final class RevisionVerdict {
                                 + rollout.counts().of(TargetStatus.ROLLED_BACK)
                         > 0
                 || rollout.waves().stream().anyMatch(wave -> wave.status() == WaveStatus.FAILED)
-                || !DataFlowNotes.pausing(rollout).isEmpty();
+                || DataFlowNotes.hasMeasuredPause(rollout);
     }
 }

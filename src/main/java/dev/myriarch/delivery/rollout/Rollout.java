@@ -47,6 +47,10 @@ public record Rollout(
         this(id, change, request, policy, notes, state, waves, Optional.empty());
     }
 
+    public Rollout with(RolloutNotes next) {
+        return new Rollout(id, change, request, policy, next, state, waves, analysis);
+    }
+
     /** Whether it changes a version or restarts, so that configurations stay as they are. */
     public boolean keepsConfiguration() {
         return change.kind().isVersioned() || isRestart();

@@ -241,4 +241,12 @@ public interface RolloutStore {
     /** False if others than {@code expected} are stored. */
     boolean replaceDeclarations(
             RolloutId id, RolloutDeclarations expected, RolloutDeclarations next);
+
+    /** It expires after 30 days. */
+    void addConsent(String fleet, MaskingConsent consent);
+
+    List<MaskingConsent> consents(String fleet, Instant now);
+
+    /** The hashes of the commits that a rollout brings to its fleet. It need not be stored yet. */
+    Set<String> commits(Rollout rollout);
 }

@@ -95,7 +95,7 @@ public final class ActionPlanText {
                         .formatted(String.join("; ", lost));
     }
 
-    private static List<String> lostMasking(List<ActionPlanView> plans) {
+    static List<String> lostMasking(List<ActionPlanView> plans) {
         return plans.stream()
                 .flatMap(each -> each.masking().stream())
                 .filter(each -> !plain(each.kind()).equals("gained"))

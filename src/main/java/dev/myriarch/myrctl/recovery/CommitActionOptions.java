@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
  */
 public final class CommitActionOptions {
     private static final String CONSENT =
-            "the undo removes or changes a processor that a boundary requires; commit a fix that keeps it, or add --allow-unmasked";
+            "the action removes or changes a processor that a boundary requires; commit a fix that keeps it, or add --allow-unmasked";
 
     @Parameters(paramLabel = "COMMIT", description = "The hash, or its beginning.")
     private String sha = "";
@@ -47,13 +47,12 @@ public final class CommitActionOptions {
     @Mixin private final ConfirmationPrompt confirmation = new ConfirmationPrompt();
 
     /**
-     * @param fields of the request, besides the fleets and the plan ID
+     * @param fields of the request, besides the fleets, the plan ID and the consent
      */
     public record Action(
             Call<CommitActionPlanView> plan,
             Call<CommitActionResultView> call,
-            Map<String, Value> fields) {
-        Operation operation() {
+            Map<String, Value> fields, UnmaskedOption unmasked) { Operation operation() {
             return call.operation();
         }
 
@@ -99,7 +98,7 @@ public final class CommitActionOptions {
         if (plan.planId().isEmpty()) {
             return new Outcome(plan, summary + "\n" + ActionPlanText.gitRevert(plan), false);
         }
-        boolean lacksConsent = plan.needsConsent() && !action.has("allowUnmasked");
+boolean lacksConsent = !action.unmasked().isGiven() && ActionPlanText.fleetPlans(plan).stream().anyMatch(each -> !each.lostRequired().isEmpty());
         String text =
                 action.operation() == Operation.UNDO_COMMIT
                         ? undoText(plan)
@@ -115,8 +114,7 @@ public final class CommitActionOptions {
         if (lacksConsent) {
             throw CommandException.negative(CONSENT);
         }
-        confirmation.ask(
-                cli, summary + ActionPlanText.despiteLostMasking(ActionPlanText.fleetPlans(plan)));
+        body.putAll(action.unmasked().confirm(cli, confirmation, summary, ActionPlanText.fleetPlans(plan)));
         body.putAll(PlanRequests.id(plan.planId()));
         return outcome(server.post(action.call(), Map.of("sha", sha), body));
     }

@@ -44,7 +44,8 @@ public final class PromoteOptions {
     @Option(names = "--dry-run", description = PlanRequests.DRY_RUN)
     private boolean isDryRun;
 
-    @Mixin private final ConfirmationPrompt confirmation = new ConfirmationPrompt();
+    @Mixin private final UnmaskedOption unmasked = new UnmaskedOption();
+@Mixin private final ConfirmationPrompt confirmation = new ConfirmationPrompt();
 
     public boolean isDryRun() {
         return isDryRun;
@@ -76,8 +77,8 @@ public final class PromoteOptions {
             PlanRequests.requireAccepted(plan.refusal());
             cli.err().print(PlanSteps.first(plan, PromotionPlanView::new, PromotionPlanText::of));
             cli.err().flush();
-            confirmation.ask(cli, "Promote to fleet " + OutputText.plain(fleet));
             Map<String, Value> body = new LinkedHashMap<>(reason);
+body.putAll(unmasked.confirm(cli, confirmation, "Promote to fleet " + OutputText.plain(fleet), List.of(plan.plan())));
             body.put(field(), Value.of(plan.revision()));
             body.putAll(PlanRequests.id(plan.planId()));
             try {

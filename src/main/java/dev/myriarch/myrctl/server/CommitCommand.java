@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.server;
 
+import dev.myriarch.myrctl.recovery.UnmaskedOption;
 import static dev.myriarch.myrctl.cli.OutputText.plain;
 
 import dev.myriarch.lib.base.Plural;
@@ -49,31 +50,26 @@ public final class CommitCommand {
             description =
                     "Shows the plan, then returns each fleet that runs a bad commit to its latest good revision without it. Works without Git.")
     int undo(
-            @Option(
-                            names = "--allow-unmasked",
-                            description =
-                                    "Consents to removing a processor that a boundary requires, such as masking.")
-                    boolean allowUnmasked,
+            @Mixin UnmaskedOption unmasked,
             @Option(names = "--expedite", description = FleetCommand.EXPEDITE) boolean expedite,
             @Mixin CommitActionOptions commit,
             @Mixin RequiredReasonOption reason,
             @Mixin ActionOptions options) {
         Map<String, Value> fields = reason.body();
-        fields.put("allowUnmasked", Value.of(allowUnmasked));
+        
         fields.put("expedite", Value.of(expedite));
         return run(
                 commit,
                 new CommitActionOptions.Action(
                         CommitActionPlanView.GET_COMMIT_UNDO_PLAN,
-                        CommitActionResultView.UNDO_COMMIT,
-                        fields),
+                        CommitActionResultView.UNDO_COMMIT, fields, unmasked),
                 options);
     }
 
     @Command(
             name = "accept",
             description =
-                    "Shows the failures of a commit, then accepts them as intended or harmless. Findings about volume, pipelines and log contents are also accepted in later stages.")
+                    "Shows the failures of a commit, then accepts them as intended or harmless. Findings about volume, masking, pipelines and log contents are also accepted in later stages.")
     int accept(
             @Mixin CommitActionOptions commit,
             @Mixin RequiredReasonOption reason,
@@ -82,8 +78,7 @@ public final class CommitCommand {
                 commit,
                 new CommitActionOptions.Action(
                         CommitActionPlanView.GET_COMMIT_ACCEPT_PLAN,
-                        CommitActionResultView.ACCEPT_COMMIT,
-                        reason.body()),
+                        CommitActionResultView.ACCEPT_COMMIT, reason.body(), new UnmaskedOption()),
                 options);
     }
 
@@ -91,7 +86,7 @@ public final class CommitCommand {
             name = "promote",
             description =
                     "Shows the plan, then gives fleets an urgent commit without its soak: alone where possible, and otherwise with the commits before it.")
-    int promote(
+    int promote(@Mixin UnmaskedOption unmasked,
             @Mixin CommitActionOptions commit,
             @Mixin RequiredReasonOption reason,
             @Mixin ActionOptions options) {
@@ -99,8 +94,7 @@ public final class CommitCommand {
                 commit,
                 new CommitActionOptions.Action(
                         CommitActionPlanView.GET_COMMIT_PROMOTE_PLAN,
-                        CommitActionResultView.PROMOTE_COMMIT,
-                        reason.body()),
+                        CommitActionResultView.PROMOTE_COMMIT, reason.body(), unmasked),
                 options);
     }
 

@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.server;
 
+import dev.myriarch.myrctl.recovery.UnmaskedOption;
 import static dev.myriarch.myrctl.cli.OutputText.plain;
 
 import dev.myriarch.lib.base.GoDuration;
@@ -157,8 +158,8 @@ public final class RolloutCommand {
     }
 
     @Command(name = "resume", description = "Resumes a paused rollout.")
-    int resume(@Mixin RolloutControlOptions control) {
-        return control.release(cli, "resume", RolloutView.RESUME_ROLLOUT);
+    int resume(@Mixin RolloutControlOptions control, @Mixin UnmaskedOption unmasked) {
+        return control.release(cli, "resume", RolloutView.RESUME_ROLLOUT, UnmaskedOption.field(unmasked.isGiven()));
     }
 
     @Command(name = "abort", description = "Stops a rollout. Agents keep what they run.")
@@ -170,7 +171,7 @@ public final class RolloutCommand {
             name = "retry",
             description = "Retries the agents that failed, and resumes a paused rollout.")
     int retry(@Mixin RolloutControlOptions control) {
-        return control.release(cli, "retry", RolloutView.RETRY_FAILED_ROLLOUT_TARGETS);
+        return control.release(cli, "retry", RolloutView.RETRY_FAILED_ROLLOUT_TARGETS, Map.of());
     }
 
     @Command(name = "rollback", description = "Rolls back every agent that a rollout has changed.")

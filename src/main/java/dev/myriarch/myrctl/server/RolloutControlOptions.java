@@ -79,7 +79,7 @@ final class RolloutControlOptions {
     }
 
     /** Names the holds that the action releases, before the prompt and also without one. */
-    int release(CliContext cli, String verb, Call<RolloutView> operation) {
+    int release(CliContext cli, String verb, Call<RolloutView> operation, Map<String, Value> fields) {
         return options.run(
                 cli,
                 server -> {
@@ -88,7 +88,7 @@ final class RolloutControlOptions {
                         cli.err().println(OutputText.plain("Releases the hold of " + hold.text()));
                     }
                     confirmation.ask(cli, verb + " " + RolloutWatch.line(before));
-                    return send(server, verb, operation, before, Map.of());
+                    return send(server, verb, operation, before, fields);
                 },
                 RolloutWatch::line);
     }

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.recovery.api;
 
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.preview.RenderLimiter;
 import dev.myriarch.delivery.promotion.PromotionChoice;
 import dev.myriarch.delivery.recovery.api.CommitPlan.Verb;
@@ -116,6 +117,8 @@ public record CommitActionHandlers(
         String reason = ActionChecks.reason(body.reason());
         CommitPlan plan = plan(verb, request, named, isExpedited);
         require(plan, body);
+        new ActionConsents(runner.context(), plan.request().active(), caller)
+                .take(plan.plans(), verb == Verb.UNDO ? RolloutPurpose.REVERT : RolloutPurpose.CHANGE, body.allowUnmasked().orElse(false));
         CommitActionPlanDto shown = plan.body(bodies);
         List<CommitFleetResultDto> results =
                 runner.run(plan, RolloutHandlers.person(request), reason, isExpedited);
@@ -137,11 +140,6 @@ public record CommitActionHandlers(
             throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, plan.summary());
         }
         ActionChecks.requireShown(body.planId().orElse(""), plan.id());
-        if (!plan.lostRequired().isEmpty() && !body.allowUnmasked().orElse(false)) {
-            throw new MyriarchException(
-                    ErrorCode.PRECONDITION_FAILED,
-                    "the undo removes or changes what a boundary requires: %s; commit a fix that keeps it, or consent with allowUnmasked"
-                            .formatted(String.join(", ", plan.lostRequired())));
-        }
+        
     }
 }

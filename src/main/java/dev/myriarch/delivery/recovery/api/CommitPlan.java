@@ -1,7 +1,7 @@
 package dev.myriarch.delivery.recovery.api;
 
 import dev.myriarch.delivery.recovery.commit.FleetAction;
-import dev.myriarch.delivery.recovery.commit.LaterStages;
+import dev.myriarch.delivery.rollout.LaterStages;
 import dev.myriarch.delivery.recovery.plan.ActionPlan;
 import dev.myriarch.delivery.recovery.plan.CommitDelta;
 import dev.myriarch.delivery.rollout.RolloutId;
@@ -71,15 +71,9 @@ record CommitPlan(
         return ActionPlan.idOf(changes().stream().map(FleetAction.Change::id));
     }
 
-    /** The required processors that an undo removes, each with its fleet. */
-    List<String> lostRequired() {
-        return actions.stream()
-                .flatMap(each ->
-                        each instanceof FleetAction.Revert revert
-                                ? revert.plan().lostRequired().stream()
-                                        .map(id -> id + " in fleet " + each.fleet())
-                                : Stream.<String>empty())
-                .toList();
+    /** Of the fleets whose configuration the action changes. */
+    List<ActionPlan> plans() {
+        return actions.stream().flatMap(each -> actionPlan(each).stream()).toList();
     }
 
     String summary() {
@@ -151,8 +145,8 @@ record CommitPlan(
                 .summary(summary())
                 .fleets(actions.stream().map(each -> body(each, plans)).toList())
                 .otherFleets(request.otherFleets())
-                .needsConsent(!lostRequired().isEmpty())
-                .gitRevert(git.map(each -> CommitBodies.revert(each, request.caller().fleets())));
+.needsConsent(plans().stream().anyMatch(each -> !each.needingConsent().isEmpty()))
+ .gitRevert(git.map(each -> CommitBodies.revert(each, request.caller().fleets())));
     }
 
     private static CommitFleetPlanDto body(FleetAction action, ActionPlanBodies plans) {

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.recovery.api;
 
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.history.UndoReason;
 import dev.myriarch.delivery.preview.RenderLimiter;
 import dev.myriarch.delivery.promotion.controller.WithdrawnPromotions;
@@ -142,6 +143,8 @@ public final class FleetActionHandlers {
         RevertBodies.Plans plans = plan(found, body.to().orElse(""), expedite);
         plans.action()
                 .ifPresent(each -> ActionChecks.requireShown(body.planId().orElse(""), each.id()));
+        new ActionConsents(context, found.active(), caller)
+                .take(plans.action().filter(_ -> plans.revert().refusal().isEmpty()).stream().toList(), RolloutPurpose.REVERT, body.allowUnmasked().orElse(false));
         Instant now = context.clock().instant();
         Pin pin =
                 reverts.revert(
@@ -202,7 +205,8 @@ public final class FleetActionHandlers {
             throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, refusal.get());
         }
         ActionChecks.requireShown(body.planId().orElse(""), plan.id());
-        Pin pin = reverts.unpin(found.name(), caller.reference(), body.reason().orElse("").strip());
+new ActionConsents(context, found.active(), caller).take(List.of(plan), RolloutPurpose.CHANGE, body.allowUnmasked().orElse(false));
+Pin pin = reverts.unpin(found.name(), caller.reference(), body.reason().orElse("").strip());
         return result(
                 "fleet %s follows revision %s again, under its policy%s"
                         .formatted(pin.fleet(), plan.revisionName(), plan.consequences()),

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.recovery.api;
 
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.preview.RenderLimiter;
 import dev.myriarch.delivery.promotion.Promotion;
 import dev.myriarch.delivery.promotion.PromotionChoice;
@@ -101,6 +102,8 @@ public record PromotionHandlers(
         require(expected, found);
         // Planned first, because the leader may start the rollout as soon as the choice is stored.
         PromotionPlan plan = renderings.takeOrExpire(plan(found, expected));
+        new ActionConsents(planner.planner().context(), found.active(), caller)
+                .take(plan.action().stream().toList(), RolloutPurpose.CHANGE, body.allowUnmasked().orElse(false));
         PromotionChoice choice = store(found, wanted, body.planId().orElse(""), reason);
         if (!choice.id().equals(expected.id())) {
             plan = renderings.takeOrExpire(plan(found, choice));

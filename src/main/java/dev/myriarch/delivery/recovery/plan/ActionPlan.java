@@ -1,5 +1,11 @@
 package dev.myriarch.delivery.recovery.plan;
 
+import java.util.Set;
+import java.time.temporal.ChronoUnit;
+import java.time.Instant;
+import dev.myriarch.delivery.rollout.check.CheckFinding.Acceptance;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.MaskingConsent;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.masking.MaskingChange;
 import dev.myriarch.lib.base.Plural;
@@ -93,7 +99,30 @@ public record ActionPlan(
                         label.orElse(""),
                         hashes(commits.loses()),
                         hashes(commits.gains()),
-                        String.join(" ", lostRequired)));
+                        String.join(" ", Stream.concat(lostRequired.stream(), lossIds().stream().sorted()).toList())));
+    }
+
+    /** What the action needs a person's consent for, one phrase each. */
+    public List<String> needingConsent() {
+        return Stream.concat(
+                        target.diff().masking().losses().stream().map(MaskingChange::text),
+                        lostRequired.stream().map("a boundary requires the processor "::concat))
+                .distinct()
+                .toList();
+    }
+
+    /** The consent to exactly the masking that this plan loses. */
+    public MaskingConsent consent(RolloutPurpose purpose, String by, Instant now) {
+        return new MaskingConsent(
+                purpose,
+                target.revision().orElse(""),
+                target.commits().gains().stream().map(FleetCommit::sha).collect(Collectors.toSet()),
+                lossIds(),
+                new Acceptance(by, now.truncatedTo(ChronoUnit.MICROS)));
+    }
+
+    private Set<String> lossIds() {
+        return target.diff().masking().lossIds();
     }
 
     public static String idOf(Stream<String> facts) {

@@ -22,41 +22,17 @@ final class GraphRule {
 
     /** The graphs do not change after the rollout has completed, so they cause no regression. */
     static List<Symptom> of(RoundInput round, Observation seen) {
-        return applies(round) ? undeclared(seen) : List.of();
-    }
-
-    static boolean applies(RoundInput round) {
-        return round.rules().pausesOnUndeclaredEffect() && !round.isWatch();
-    }
+        return round.rules().pausesOnUndeclaredEffect() && !round.isWatch() ? undeclared(seen) : List.of();
+}
 
     static List<Symptom> undeclared(Observation seen) {
-        return Stream.concat(
-                        changes(seen, seen.scope().graph().declarable(), seen.target().startedAt()),
-                        newSources(seen))
-                .toList();
+        return Stream.concat(changes(seen), newSources(seen)).toList();
     }
 
-    /** The part of {@link #undeclared} that one host must not run, because a leak is for good. */
-    static List<Symptom> lostMasking(Observation waiting, Instant now) {
-        return changes(waiting, waiting.scope().graph().maskingLosses(), now).toList();
-    }
-
-    private static Stream<Symptom> changes(Observation seen, List<GraphChange> all, Instant since) {
-        List<GraphChange> losses = seen.scope().graph().maskingLosses();
-        return all.stream()
-                .filter(each ->
-                        !seen.expectations()
-                                .allows(each.component(), each.signal(), each.declaration().type()))
-                .map(each ->
-                        symptom(
-                                seen,
-                                subject(
-                                        each.declaration(),
-                                        each.kind().text(),
-                                        losses.contains(each) ? Sha256.hex(each.text()) : ""),
-                                each.declaration(),
-                                each.text(),
-                                since));
+    private static Stream<Symptom> changes(Observation seen) {
+        return seen.scope().graph().besidesMasking().stream()
+                .filter(each -> !seen.expectations().allows(each.component(), each.signal(), each.declaration().type()))
+                .map(each -> symptom(seen, subject(each.declaration(), each.kind().text()), each.declaration(), each.text(), seen.target().startedAt()));
     }
 
     /** A new receiver raises input and output alike, so no comparison of the two finds it. */
@@ -87,20 +63,19 @@ final class GraphRule {
                         && !seen.after().hasTraffic(Set.of(receiver));
         return symptom(
                 seen,
-                subject(effect, "new_source", ""),
+                subject(effect, "new_source"),
                 isIdle ? effect.possiblyIdle() : effect,
                 "the new receiver %s adds %s"
                         .formatted(receiver.component().id(), receiver.signal().text()),
                 seen.target().startedAt());
     }
 
-    private static Subject subject(DeclaredEffect effect, String detail, String maskingLoss) {
+    private static Subject subject(DeclaredEffect effect, String detail) {
         return new Subject(
                 FindingCode.PIPELINE_CHANGED,
                 Optional.of(effect.component()),
                 effect.signal(),
-                detail,
-                maskingLoss);
+                detail);
     }
 
     private static Symptom symptom(

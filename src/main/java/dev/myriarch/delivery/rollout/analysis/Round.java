@@ -57,7 +57,7 @@ final class Round {
     private final List<AnalyzedTarget> changed;
     private final Set<AgentId> ahead;
     private final Map<Configs, Expectations> expectations;
-    private final MaskingGate masking;
+    
     private final int firstWave;
     private final Tally tally = new Tally();
     private final Recovery recovery;
@@ -98,11 +98,7 @@ final class Round {
         this.cache = cache;
         withAccepted = input.previous();
         targets = cache.all();
-        masking = new MaskingGate(input, changes, targets);
-        // Of the waiting targets, only the first ones get their expectations.
-        expectations =
-                source.expectations(
-                        Stream.concat(masking.samples().stream(), targets.stream()).toList());
+        expectations = source.expectations(targets);
         changed =
                 targets.stream()
                         .filter(each -> each.runsChange() && each.presence().isOnline())
@@ -159,7 +155,7 @@ final class Round {
         settled.addTo(tally);
 
         List<CheckFinding> found = new ArrayList<>(failures);
-        found.addAll(masking.findings(expectations, this::acceptIfUndone));
+        
         found.addAll(tally.raised(recovery.openFamilies()));
         found.addAll(senders.findings());
         tally.noisy().deviating().forEach(each -> addFindingOfSum(each, found));

@@ -49,7 +49,7 @@ final class DataFlowBodies {
         FlowSummary summary = wave.dataFlow().map(WaveFlow::summary).orElse(FlowSummary.EMPTY);
         // An accepted drop holds for the later waves that have it too.
         Optional<CheckFinding> drop =
-                DataFlowNotes.findings(rollout).stream()
+                DataFlowNotes.measured(rollout).stream()
                         .filter(each ->
                                 each.subject().code().isVolumeDrop()
                                         && each.severity() == CheckFinding.Severity.PAUSE)
@@ -143,7 +143,7 @@ final class DataFlowBodies {
     /** Failed agents are in no figure, so their findings do not count. */
     private static boolean hasUnresolvedFinding(Rollout rollout) {
         return rollout.analysis().filter(Analysis::hasClosedRegression).isPresent()
-                || DataFlowNotes.findings(rollout).stream()
+                || DataFlowNotes.measured(rollout).stream()
                         .anyMatch(each ->
                                 each.isOpen() && each.severity() != CheckFinding.Severity.FAIL);
     }
@@ -166,7 +166,7 @@ final class DataFlowBodies {
         // A finding names only the first wave that has it, so it counts for the later ones too.
         int index = rollout.waves().indexOf(wave);
         Optional<CheckFinding> open =
-                DataFlowNotes.pausing(rollout).stream()
+                DataFlowNotes.measured(rollout).stream().filter(CheckFinding::pauses)
                         .filter(each ->
                                 each.extent().wave() == index
                                         || (each.extent().wave() < index && passed + unproven > 0))

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.api;
 
+import dev.myriarch.delivery.rollout.MaskingConsents;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.OperatorAction;
@@ -246,7 +247,7 @@ public final class RolloutHandlers {
                         person(request),
                         body.reason().orElse("").strip(),
                         body.finding());
-        return rollout(actor.act(id(request), requested, ActionPrecondition.NONE).id(), request);
+        return act(request, requested, ActionPrecondition.NONE);
     }
 
     private ApiResponse act(
@@ -259,7 +260,16 @@ public final class RolloutHandlers {
         Person person = person(request);
         Requested requested =
                 new Requested(action, person, reason.orElse("").strip(), "", allowUnmasked);
-        return rollout(actor.act(id(request), requested, precondition).id(), request);
+        return act(request, requested, precondition);
+    }
+
+    private ApiResponse act(ApiRequest request, Requested requested, ActionPrecondition precondition) {
+        Rollout after = actor.act(id(request), requested, precondition);
+        if (requested.action() == OperatorAction.ACCEPT_FINDING || (requested.action() == OperatorAction.RESUME && requested.allowUnmasked())) {
+            FleetScope scope = request.required(Principal.class).fleets();
+            commits.active().get().ifPresent(active -> new MaskingConsents(rollouts, active, scope::changes).passOn(after, requested.by()));
+        }
+        return rollout(after.id(), request);
     }
 
     public static Person person(ApiRequest request) {

@@ -54,6 +54,7 @@ public final class ConfigPlans {
     private final FleetGoals goals;
     private final InstantSource clock;
     private final BoundedCycle<String> cycle;
+private final LiveMaskingReviews reviews;
     private final CatchUpWaits catchUpWaits = new CatchUpWaits();
 
     /** By fleet, the revision in which the last plan found a stopped change. */
@@ -65,6 +66,7 @@ public final class ConfigPlans {
         this.stores = planning.stores();
         this.goals = planning.goals();
         this.clock = clock;
+this.reviews = new LiveMaskingReviews(planning, clock);
         this.cycle = new BoundedCycle<>("planning of configuration rollouts", clock);
     }
 
@@ -76,7 +78,8 @@ public final class ConfigPlans {
         if (current.isEmpty()) {
             return;
         }
-        Set<String> fleets = fleetsToPlan(current.get());
+        reviews.run(current.get());
+Set<String> fleets = fleetsToPlan(current.get());
         catchUpWaits.retain(fleets);
         withheld.keySet().retainAll(fleets);
         HoldGuard holds = planning.holds(current.get());
@@ -159,8 +162,9 @@ public final class ConfigPlans {
                     holds.withHeldCatchUps(
                             new MissedChanges(stores).addTo(bare, current, now), now);
             Decision plan =
-                    declared.map(found -> planOf(current, found, view, unverified))
-                            .map(each -> holds.apply(each, live, clock.instant()))
+declared.map(found -> planOf(current, found, view, unverified))
+ .map(each -> holds.apply(each, live, clock.instant()))
+ .map(each -> new MaskingReview(stores, current, now).apply(view, each))
                             .orElseGet(() -> RolloutPlanner.planDeleted(view, clock.instant()));
             if (inParts(plan).stream()
                     .allMatch(part -> planning.write(part, RolloutRunner.GITOPS))) {

@@ -26,7 +26,7 @@ record MovedTargets(MovedAgents moved, Snapshot active, FleetView view) {
     private Change flag(Change change) {
         return switch (change) {
             case Change.Create(var rollout, var targets) when needsFlag(rollout, targets) ->
-                    new Change.Create(flagged(rollout), targets);
+                    new Change.Create(rollout.with(rollout.notes().with(RolloutFlag.MOVED_AGENTS)), targets);
             case Change.OfRollout(var id, var readAt, var steps)
                     when steps.stream().anyMatch(this::addsMovedAgents) ->
                     new Change.OfRollout(
@@ -74,14 +74,5 @@ record MovedTargets(MovedAgents moved, Snapshot active, FleetView view) {
                 : step;
     }
 
-    private static Rollout flagged(Rollout rollout) {
-        return new Rollout(
-                rollout.id(),
-                rollout.change(),
-                rollout.request(),
-                rollout.policy(),
-                rollout.notes().with(RolloutFlag.MOVED_AGENTS),
-                rollout.state(),
-                rollout.waves());
-    }
+    
 }

@@ -114,15 +114,8 @@ public final class RequestedRollouts {
     private Decision plan(
             RolloutId id, Scope scope, FleetView.Goal goal, Optional<RolloutView> live) {
         String fleet = scope.fleet().name();
-        return planning.withCanaries(
-                new FleetView(
-                        fleet,
-                        RolloutKind.CONFIG,
-                        Optional.of(goal),
-                        views.candidates(fleet, goal.policy(), scope.agents()),
-                        live,
-                        Optional.empty(),
-                        id),
-                view -> RolloutPlanner.planRequested(view, clock.instant()));
+        var view = new FleetView(fleet, RolloutKind.CONFIG, Optional.of(goal), views.candidates(fleet, goal.policy(), scope.agents()), live, Optional.empty(), id);
+        return new MaskingReview(planning.stores(), scope.active(), clock.instant())
+                .apply(view, planning.withCanaries(view, each -> RolloutPlanner.planRequested(each, clock.instant())));
     }
 }

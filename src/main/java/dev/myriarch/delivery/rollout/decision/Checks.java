@@ -25,14 +25,21 @@ public final class Checks {
     private Checks() {}
 
     /**
-     * @param kind {@code data_flow}, {@code pipeline} or {@code prometheus}
-     * @param wave empty for the data flow check, which covers all waves
+     * @param kind {@code masking}, {@code data_flow}, {@code pipeline} or {@code prometheus}
+     * @param wave empty for the first two, which cover all waves
      */
     public record Named(String name, String kind, Optional<Integer> wave, Check check) {}
 
-    /** The data flow check first, then those of the waves that have agents. */
+    /**
+     * Lost masking without a consent, the data flow check, and those of the waves that have agents.
+     * A consent is no evidence, so that check never passes.
+     */
     public static List<Named> of(Rollout rollout, PolicySnapshot policy) {
         List<Named> checks = new ArrayList<>();
+        List<CheckFinding> unmasked = rollout.notes().masking().open();
+        if (!unmasked.isEmpty()) {
+            checks.add(new Named("masking", "masking", Optional.empty(), Check.of(CheckResult.FAILED, unmasked)));
+        }
         if (RolloutView.checksDataFlow(rollout, policy)) {
             checks.add(new Named(Analysis.NAME, "data_flow", Optional.empty(), dataFlow(rollout)));
         }
@@ -66,12 +73,12 @@ public final class Checks {
     private static Check dataFlow(Rollout rollout) {
         return rollout.analysis()
                 .<Check>map(each -> each)
-                .orElseGet(() -> Check.of(ofSummaries(rollout), DataFlowNotes.findings(rollout)));
+                .orElseGet(() -> Check.of(ofSummaries(rollout), DataFlowNotes.measured(rollout)));
     }
 
     private static CheckResult ofSummaries(Rollout rollout) {
         if (hasAgents(rollout, FlowFinding.Outcome.FAILED)
-                || !DataFlowNotes.pausing(rollout).isEmpty()) {
+                || DataFlowNotes.hasMeasuredPause(rollout)) {
             return CheckResult.FAILED;
         }
         return hasAgents(rollout, FlowFinding.Outcome.PASSED)

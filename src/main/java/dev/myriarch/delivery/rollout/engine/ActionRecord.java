@@ -42,14 +42,14 @@ public final class ActionRecord {
             }
         }
         if (request.action() == OperatorAction.ACCEPT_VOLUME_DROP
-                || request.action() == OperatorAction.ACCEPT_FINDING) {
+                || request.action() == OperatorAction.ACCEPT_FINDING || (request.action() == OperatorAction.RESUME && !before.notes().masking().open().isEmpty())) {
             List<CheckFinding> accepted =
                     AnalysisSteps.acceptedBy(before, request.action(), request.finding());
             details.put(
                     "findings",
                     Value.ofTexts(accepted.stream().map(each -> each.subject().id()).toList()));
             details.put(
-                    request.action() == OperatorAction.ACCEPT_FINDING ? "text" : "volumeDrop",
+                    request.action() == OperatorAction.ACCEPT_VOLUME_DROP ? "volumeDrop" : "text",
                     Value.of(FindingTexts.inWave(before, accepted)));
         }
         return event(before.id(), request, true, details, now);

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.engine;
 
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.OperatorOverride;
@@ -47,7 +48,7 @@ public final class ActionRules {
     /** Every action in a stable order, for this person. The view needs no targets. */
     public static List<Allowed> actions(RolloutView view, Person person) {
         return Arrays.stream(OperatorAction.values())
-                .filter(action -> !ACCEPTING.contains(action) || view.checksDataFlow())
+                .filter(action -> !ACCEPTING.contains(action) || view.checksDataFlow() || (action == OperatorAction.ACCEPT_FINDING && !view.rollout().notes().masking().losses().isEmpty()))
                 .filter(action ->
                         action != OperatorAction.OVERRIDE_BACKLOG
                                 || BacklogRules.appliesTo(view.rollout()))
@@ -78,7 +79,7 @@ public final class ActionRules {
                     status == RolloutStatus.PAUSED && !OperatorPause.holds(view.rollout())
                             ? Optional.empty()
                             : pause(status);
-            case RESUME -> resume(view, status);
+            case RESUME -> resume(view, status, false);
             case ABORT -> status.isLive() ? Optional.empty() : Optional.of(over(status));
             case APPROVE -> approve(status);
             case ROLLBACK ->
@@ -95,7 +96,8 @@ public final class ActionRules {
 
     /** The same with what the operator says. */
     public static Optional<String> refusal(RolloutView view, EngineEvent.Requested request) {
-        return refusal(view, request.action(), request.person())
+        boolean consents = request.action() == OperatorAction.RESUME && request.allowUnmasked();
+        return (consents ? resume(view, view.rollout().state().status(), true) : refusal(view, request.action(), request.person()))
                 .or(() ->
                         request.action() == OperatorAction.ACCEPT_FINDING
                                 ? accept(view.rollout(), request.action(), request.finding())
@@ -156,11 +158,12 @@ public final class ActionRules {
                 : Optional.empty();
     }
 
-    private static Optional<String> resume(RolloutView view, RolloutStatus status) {
+    private static Optional<String> resume(RolloutView view, RolloutStatus status, boolean allowUnmasked) {
         if (status != RolloutStatus.PAUSED) {
             return Optional.of("only a paused rollout can be resumed; " + is(status));
         }
-        return Optional.of(DataFlowNotes.pausing(view.rollout()))
+        List<CheckFinding> allowed = allowUnmasked ? view.rollout().notes().masking().open() : List.of();
+        return Optional.of(DataFlowNotes.pausing(view.rollout()).stream().filter(each -> !allowed.contains(each)).toList())
                 .filter(open -> !open.isEmpty())
                 .map(open ->
                         "the rollout cannot resume while a finding is open: "

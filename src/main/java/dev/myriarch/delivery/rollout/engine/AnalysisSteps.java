@@ -120,7 +120,7 @@ final class AnalysisSteps {
         Instant now = draft.context().now();
         Rollout rollout = draft.context().rollout();
         if (draft.analysis().isEmpty()) {
-            draft.setAnalysis(Analysis.begin(now, DataFlowNotes.findings(rollout)));
+            draft.setAnalysis(Analysis.begin(now, DataFlowNotes.measured(rollout)));
         }
         Instant due = draft.analysis().orElseThrow().schedule().nextAt();
         Duration interval = DataFlowNotes.interval(rollout).orElseThrow();
@@ -180,7 +180,7 @@ final class AnalysisSteps {
                 draft.analysis()
                         .orElseGet(() ->
                                 Analysis.begin(
-                                        context.now(), DataFlowNotes.findings(context.rollout())));
+                                        context.now(), DataFlowNotes.measured(context.rollout())));
         CheckResult result;
         if (!analysis.pausing().isEmpty()) {
             result = CheckResult.FAILED;
@@ -448,14 +448,16 @@ final class AnalysisSteps {
     }
 
     private static List<CheckFinding> pausing(RolloutDraft draft) {
-        return draft.checks()
-                .flatMap(each -> each.findings().stream())
+        return Stream.concat(draft.notes().masking().findings().stream(), draft.checks().flatMap(each -> each.findings().stream()))
                 .filter(CheckFinding::pauses)
                 .toList();
     }
 
-    /** The open findings that a request accepts. */
+    /** The open findings that an action accepts; for a resume, only with {@code allowUnmasked}. */
     static List<CheckFinding> acceptedBy(Rollout rollout, OperatorAction action, String finding) {
+        if (action == OperatorAction.RESUME) {
+            return rollout.notes().masking().open();
+        }
         List<CheckFinding> all = DataFlowNotes.findings(rollout);
         return DataFlowNotes.acceptable(rollout).stream()
                 .filter(each ->
@@ -470,19 +472,34 @@ final class AnalysisSteps {
     /** A rollout that is also paused for failures, or by an operator, stays paused. */
     static void accept(RolloutDraft draft, EngineEvent.Requested request) {
         Rollout rollout = draft.context().rollout();
+        Set<Subject> subjects = recordAcceptance(draft, request);
+        if (pausing(draft).isEmpty()
+                && (isPausedForFindings(rollout) || subjects.contains(Analysis.WHOLE_VOLUME))
+                && draft.waves().stream().noneMatch(wave -> wave.status() == WaveStatus.FAILED)
+                && !ConfigGate.isHeld(rollout)) {
+            resume(draft, "resumed");
+        } else if (!pausing(draft).isEmpty()) {
+            followPause(draft);
+        }
+    }
+
+    /** Returns the subjects of the findings that it has accepted. */
+    static Set<Subject> recordAcceptance(RolloutDraft draft, EngineEvent.Requested request) {
+        Rollout rollout = draft.context().rollout();
         Instant now = draft.context().now();
         List<CheckFinding> accepted = acceptedBy(rollout, request.action(), request.finding());
         var by = new CheckFinding.Acceptance(request.by(), now);
         Set<Subject> subjects =
                 accepted.stream().map(CheckFinding::subject).collect(Collectors.toSet());
         List<CheckFinding> next =
-                DataFlowNotes.findings(rollout).stream()
-                        .filter(each -> each.isOpen() || !subjects.contains(each.subject()))
+                DataFlowNotes.measured(rollout).stream().filter(each -> each.isOpen() || !subjects.contains(each.subject()))
                         .flatMap(each ->
                                 accepted.contains(each) ? accepted(each, by) : Stream.of(each))
                         .toList();
-        draft.setAnalysis(
-                draft.analysis().orElseGet(() -> Analysis.begin(now, next)).restarted(next, now));
+        draft.note(notes -> notes.with(notes.masking().accepting(accepted, by)));
+        if (draft.analysis().isPresent() || !next.isEmpty()) {
+            draft.setAnalysis(draft.analysis().orElseGet(() -> Analysis.begin(now, next)).restarted(next, now));
+        }
         String text = "accepted as intended: " + FindingTexts.list(accepted);
         draft.event(
                 request.action() == OperatorAction.ACCEPT_VOLUME_DROP
@@ -492,14 +509,7 @@ final class AnalysisSteps {
                 Optional.empty(),
                 Optional.empty(),
                 request.reason().isBlank() ? text : text + "; " + request.reason());
-        if (pausing(draft).isEmpty()
-                && (isPausedForFindings(rollout) || subjects.contains(Analysis.WHOLE_VOLUME))
-                && draft.waves().stream().noneMatch(wave -> wave.status() == WaveStatus.FAILED)
-                && !ConfigGate.isHeld(rollout)) {
-            resume(draft, "resumed");
-        } else if (!pausing(draft).isEmpty()) {
-            followPause(draft);
-        }
+        return subjects;
     }
 
     /** Failed agents stay failed until they are retried, and their finding says why. */

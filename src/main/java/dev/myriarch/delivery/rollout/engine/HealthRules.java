@@ -69,7 +69,7 @@ final class HealthRules {
      */
     private static Verdict afterBakeTime(
             DecisionContext context, RolloutTarget target, AgentView agent, Instant since) {
-        if (agent.link().online() || !DataFlowNotes.pausing(context.rollout()).isEmpty()) {
+        if (agent.link().online() || DataFlowNotes.hasMeasuredPause(context.rollout())) {
             return Hold.open(Code.CHECK, since);
         }
         Optional<Instant> back = context.reconnectUntil(agent).filter(context.now()::isBefore);

@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.rollout.engine;
 
+import dev.myriarch.delivery.rollout.check.Subject;
+import java.util.Set;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.OperatorOverride;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -124,6 +126,10 @@ public final class OperatorSteps {
     }
 
     private static void resume(RolloutDraft draft, Requested request) {
+        if (!draft.notes().masking().open().isEmpty()) {
+            Set<Subject> _ = AnalysisSteps.recordAcceptance(draft, request);
+            AnalysisSteps.keepPause(draft);
+        }
         CheckSteps.override(draft, request.reason());
         for (int index = 0; index < draft.waves().size(); index++) {
             WaveDraft wave = draft.waves().get(index);

@@ -57,11 +57,24 @@ public final class DeclarationPlanner {
         }
     }
 
+    /** A loss of masking needs a declaration in every fleet, and also in an undo. */
+    public void addMasking(String fleet, ConfigChange change, Expectations expected) {
+        for (DeclaredEffect loss : GraphDiff.of(change.before().topology(), change.after().topology()).maskingLosses()) {
+            if (!expected.isDeclared(loss.component(), loss.signal(), loss.type())) {
+                require(fleet, loss);
+            }
+            Stream.concat(expected.required().stream(), expected.possible().stream())
+                    .filter(each -> Expectations.covers(each.effect(), loss.component(), loss.signal(), loss.type()))
+                    .forEach(matched::add);
+        }
+    }
+
     /**
      * @param undo is asked only about an undeclared effect
      */
     public void add(String fleet, ConfigChange change, Expectations expected, Supplier<Undo> undo) {
-        List<DeclaredEffect> shown = shown(change);
+        addMasking(fleet, change, expected);
+List<DeclaredEffect> shown = shown(change);
         shown.stream()
                 .filter(each -> !expected.allows(each.component(), each.signal(), each.type()))
                 .filter(each -> !undo.get().explains(each.component()))
@@ -236,7 +249,7 @@ public final class DeclarationPlanner {
             }
         }
         GraphDiff.of(change.before().topology(), change.after().topology())
-                .declarable()
+                .besidesMasking()
                 .forEach(each -> all.add(each.declaration()));
         return all;
     }

@@ -50,11 +50,7 @@ public final class ExpectationRules {
         }
         List<Declaration> ran = older.getFirst().get().declarations();
         Optional<RenderedRevision> restored =
-                restored(change, older, isRevert)
-                        .filter(_ ->
-                                isRevert
-                                        || !MaskHistory.losesSeveralAdditions(
-                                                change, older, upstream));
+                restored(change, older, isRevert);
 
         // An undo brings back the declarations that the change had deleted or edited.
         List<Declaration> added = Declaration.without(declared, ran);

@@ -156,18 +156,22 @@ public record Expectations(
     /** Whether an effect other than a factor may happen without a finding. */
     public boolean allows(
             ComponentRef component, Optional<FlowSignal> signal, DeclaredEffect.Type type) {
-        boolean followsFromRemoval =
-                type == DeclaredEffect.Type.LEAVES_PATH
-                        || type == DeclaredEffect.Type.CLOSED_ADDRESS;
+        
         // A source that vanishes is a finding under the wide limits too.
         return (isLenient && type != DeclaredEffect.Type.REMOVED)
                 || effects(undone).anyMatch(each -> each.isAbout(component, signal))
-                || Stream.concat(effects(required), effects(possible))
-                        .filter(each -> each.isAbout(component, signal))
-                        .anyMatch(each ->
-                                each.type() == type
-                                        || (followsFromRemoval
-                                                && each.type() == DeclaredEffect.Type.REMOVED));
+                || isDeclared(component, signal, type);
+    }
+
+    /** As {@link #allows}, without what an undo or a catch-up excuses. */
+    boolean isDeclared(ComponentRef component, Optional<FlowSignal> signal, DeclaredEffect.Type type) {
+        return Stream.concat(effects(required), effects(possible)).anyMatch(each -> covers(each, component, signal, type));
+    }
+
+    /** Whether a declaration allows an effect other than a factor. */
+    public static boolean covers(DeclaredEffect declared, ComponentRef component, Optional<FlowSignal> signal, DeclaredEffect.Type type) {
+        boolean followsFromRemoval = type == DeclaredEffect.Type.LEAVES_PATH || type == DeclaredEffect.Type.CLOSED_ADDRESS;
+        return declared.isAbout(component, signal) && (declared.type() == type || (followsFromRemoval && declared.type() == DeclaredEffect.Type.REMOVED));
     }
 
     /**

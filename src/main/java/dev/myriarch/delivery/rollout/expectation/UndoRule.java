@@ -143,7 +143,7 @@ public final class UndoRule {
                         .anyMatch(each ->
                                 each.gained().equals(lost)
                                         && each.inverse().gained().equals(gained))
-                && !MaskHistory.losesSeveralAdditions(change, own, upstream);
+                ;
     }
 
     /** What each revision changed since the last good one before it. */

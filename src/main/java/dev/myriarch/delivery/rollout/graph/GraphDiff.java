@@ -77,33 +77,20 @@ public record GraphDiff(
     }
 
     /**
-     * One for each processor and signal that loses or alters masking. A mask that finds less is
+     * What a commit declares for the masking that it loses or alters. A mask that finds less is
      * declared like one that leaves its path.
      */
-    public List<GraphChange> maskingLosses() {
-        Map<ComponentSignal, String> texts = new TreeMap<>();
-        for (MaskingChange each : masking.losses()) {
-            texts.merge(
-                    new ComponentSignal(each.processor(), each.signal()),
-                    each.text(),
-                    (first, next) -> first + "; " + next);
-        }
-        return texts.entrySet().stream()
-                .map(each ->
-                        new GraphChange(
-                                GraphChange.Kind.LEAVES_PATH,
-                                each.getKey().component(),
-                                Optional.of(each.getKey().signal()),
-                                each.getValue()))
+    public List<DeclaredEffect> maskingLosses() {
+        return masking.losses().stream()
+                .map(each -> DeclaredEffect.of(each.processor(), Optional.of(each.signal()), DeclaredEffect.Type.LEAVES_PATH))
+                .distinct()
                 .toList();
     }
 
-    /** What a commit has to declare: the losses of masking, then the other changes. */
-    public List<GraphChange> declarable() {
-        Map<DeclaredEffect, GraphChange> all = new LinkedHashMap<>();
-        Stream.concat(maskingLosses().stream(), changes.stream())
-                .forEach(each -> all.putIfAbsent(each.declaration(), each));
-        return List.copyOf(all.values());
+    /** Without the changes that a consent to the losses of masking covers. */
+    public List<GraphChange> besidesMasking() {
+        List<DeclaredEffect> losses = maskingLosses();
+        return changes.stream().filter(each -> !losses.contains(each.declaration())).toList();
     }
 
     private static List<GraphChange> closedAddresses(Topology before, Topology after) {

@@ -178,7 +178,7 @@ public record RolloutMarks(Rollout rollout, List<Target> targets, Instant now) {
     }
 
     private List<Found> findings(CheckFinding.Severity severity, String occurrence) {
-        return DataFlowNotes.findings(rollout).stream()
+        return DataFlowNotes.measured(rollout).stream()
                 .filter(each ->
                         each.isOpen()
                                 && each.severity() == severity
@@ -298,7 +298,7 @@ public record RolloutMarks(Rollout rollout, List<Target> targets, Instant now) {
     }
 
     private Stream<CheckFinding> findingsOf(Mark mark) {
-        return DataFlowNotes.findings(rollout).stream()
+        return DataFlowNotes.measured(rollout).stream()
                 .filter(each -> each.subject().id().equals(mark.failure().check()));
     }
 

@@ -107,13 +107,7 @@ public final class AdvanceAcceptancePg implements AdvanceAcceptance {
         if (stored.isEmpty()) {
             return List.of();
         }
-        String from = RolloutPurpose.previousRevision(rollout).orElse("");
-        String to = rollout.change().to();
-        List<String> brought =
-                new CommitHistoryPg(database)
-                        .log(List.of(from, to)).between(fleet, from, to).stream()
-                                .map(commit -> prefix(fleet) + commit.sha() + "/")
-                                .toList();
+        List<String> brought = new MaskingConsentsPg(database).commits(rollout).stream().map(commit -> prefix(fleet) + commit + "/").toList();
         return stored.entrySet().stream()
                 .filter(each -> brought.stream().anyMatch(each.getKey()::startsWith))
                 .map(each ->

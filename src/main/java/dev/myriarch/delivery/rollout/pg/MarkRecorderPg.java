@@ -76,7 +76,7 @@ final class MarkRecorderPg {
                         .anyMatch(each -> each.standing() == CheckState.Standing.FAILED);
         boolean needsAll =
                 hasFailedCheck
-                        || DataFlowNotes.findings(rollout).stream()
+                        || DataFlowNotes.measured(rollout).stream()
                                 .anyMatch(each -> each.isOpen() && each.otherFleet().isPresent());
         if (!needsAll && rollout.counts().of(TargetStatus.FAILED) == 0) {
             return List.of();

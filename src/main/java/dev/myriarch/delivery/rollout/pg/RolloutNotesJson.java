@@ -1,5 +1,8 @@
 package dev.myriarch.delivery.rollout.pg;
 
+import java.util.Set;
+import dev.myriarch.delivery.rollout.check.AnalysisJson;
+import dev.myriarch.delivery.rollout.MaskingNotes;
 import dev.myriarch.delivery.rollout.FleetNotes;
 import dev.myriarch.delivery.rollout.NewReference;
 import dev.myriarch.delivery.rollout.OperatorOverride;
@@ -76,7 +79,8 @@ public final class RolloutNotesJson {
         NOTIFIED_CHECK("checkNotified"),
         NOTIFIED_BACKLOG_WAVE("backlogNotifiedWave"),
         ACKNOWLEDGED_UNHEALTHY("acknowledgedUnhealthyBefore"),
-        EARLIER_COMPLETIONS("earlierCompletions");
+        EARLIER_COMPLETIONS("earlierCompletions"),
+MASKING("maskingLosses");
 
         final String stored;
 
@@ -164,7 +168,13 @@ public final class RolloutNotesJson {
                     plan(),
                     pause(),
                     overrides(),
-                    progress());
+                    progress(), masking());
+        }
+
+        private MaskingNotes masking() {
+            return new MaskingNotes(json.objects(Key.MASKING.stored).stream()
+                    .map(each -> new MaskingNotes.Loss(AnalysisJson.readFinding(each.text("finding")), Set.copyOf(each.texts("ids"))))
+                    .toList());
         }
 
         private VersionNotes version() {
@@ -290,7 +300,14 @@ public final class RolloutNotesJson {
             pause(notes.pause());
             notes.overrides().forEach(this::override);
             progress(notes.progress());
+            if (!notes.masking().losses().isEmpty()) {
+                put(Key.MASKING, new Value.Sequence(notes.masking().losses().stream().map(Writer::loss).toList()));
+            }
             return entries;
+        }
+
+        private static Value loss(MaskingNotes.Loss loss) {
+            return new Value.Mapping(Map.of("finding", Value.of(AnalysisJson.writeFinding(loss.finding())), "ids", Value.ofTexts(loss.ids().stream().sorted().toList())));
         }
 
         private void authors(RolloutAuthors authors) {

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.pg;
 
+import dev.myriarch.delivery.rollout.MaskingConsent;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutFailures;
 import dev.myriarch.delivery.rollout.RolloutId;
@@ -36,6 +37,21 @@ public final class RolloutStorePg implements RolloutStore {
 
     public RolloutStorePg(Database database) {
         this.database = database;
+    }
+
+    @Override
+    public void addConsent(String fleet, MaskingConsent consent) {
+        new MaskingConsentsPg(database).add(fleet, consent);
+    }
+
+    @Override
+    public List<MaskingConsent> consents(String fleet, Instant now) {
+        return new MaskingConsentsPg(database).of(fleet, now);
+    }
+
+    @Override
+    public Set<String> commits(Rollout rollout) {
+        return new MaskingConsentsPg(database).commits(rollout);
     }
 
     @Override

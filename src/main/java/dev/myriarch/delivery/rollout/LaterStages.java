@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.recovery.commit;
+package dev.myriarch.delivery.rollout;
 
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
