@@ -211,6 +211,13 @@ public record FleetChange(
                 || settings.stream().anyMatch(each -> each.path() == OTHER_PATHS);
     }
 
+    /** The same, for which {@link #isIncomplete} holds. */
+    public FleetChange asIncomplete() {
+        return isIncomplete() || !changesConfiguration()
+                ? this
+                : new FleetChange(Stream.concat(settings.stream(), Stream.of(Setting.summary(OTHER_PATHS, settings.stream()))).toList(), forward, backward, versions, retained, partial);
+    }
+
     /** Whether its settings are declarations that change nothing for the fleet's present agents. */
     public boolean isOnlyForLaterAgents() {
         return settings.contains(FOR_LATER_AGENTS_HASHED);

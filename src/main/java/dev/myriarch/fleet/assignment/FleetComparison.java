@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares what two revisions give the agents of a fleet. For a fleet without agents it compares
+ * Compares what two revisions give the agents of a fleet, with {@link StepSettings}. For a fleet without agents it compares
  * the declarations. Thread-safe.
  */
 public final class FleetComparison {
@@ -161,8 +161,8 @@ public final class FleetComparison {
             } else if (from.hash().equals(to.hash())) {
                 settings.add(Set.of(), Set.of());
             } else if (pairs.add(List.of(from.hash(), to.hash()))) {
-                Value had = FleetRenderer.tree(from);
-                Value has = FleetRenderer.tree(to);
+                Value had = StepSettings.tree(from);
+                Value has = StepSettings.tree(to);
                 Set<Difference> own = new HashSet<>();
                 Set<Difference> derived = new HashSet<>();
                 SettingDifferences.compare("", had, has, own);
@@ -192,7 +192,7 @@ public final class FleetComparison {
                 .filter(before::selects)
                 .flatMap(agent -> rendered(after, agent).or(() -> rendered(before, agent)).stream())
                 .filter(each -> seen.add(each.hash()))
-                .map(FleetRenderer::tree)
+                .map(StepSettings::tree)
                 .iterator();
     }
 

@@ -140,7 +140,7 @@ final class PromotionCodec {
                 details.masking(key),
                 objects(
                         stored.object("trials"),
-                        (upstream, each) -> soak(each, details.notes(key, upstream))),
+                        (upstream, each) -> soak(each, details.notes(key, upstream), details)),
                 Set.copyOf(stored.texts("needs")),
                 new PromotionStep.Progress(
                         List.of(PromotionStep.Status.values())
@@ -189,11 +189,10 @@ final class PromotionCodec {
         return new Value.Mapping(entries);
     }
 
-    private static Soak soak(JsonObject stored, Soak.Notes notes) {
-        return new Soak(
-                change(stored.object("change")),
-                versions(stored),
-                Soak.State.valueOf(stored.text("state")),
+    private static Soak soak(JsonObject stored, Soak.Notes notes, PromotionDetailsCodec details) {
+        FleetChange change = change(stored.object("change"));
+        Soak.State state = Soak.State.valueOf(stored.text("state"));
+        return new Soak(state == Soak.State.SOAKED ? change : details.ofWaitingSoak(change), versions(stored), state,
                 Duration.parse(stored.text("soaked")),
                 stored.texts("cutShort").stream().map(Long::valueOf).collect(Collectors.toSet()),
                 stored.flag("startedLate"),

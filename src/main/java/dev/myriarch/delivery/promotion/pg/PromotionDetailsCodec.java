@@ -74,8 +74,7 @@ record PromotionDetailsCodec(JsonObject stored) {
                                 new Value.Mapping(notes),
                                 "conditions",
                                 new Value.Mapping(conditions),
-                                "stagesOf",
-                                Value.of(fingerprint(promotion)),
+                                "comparesArguments", Value.of(true), "stagesOf", Value.of(fingerprint(promotion)),
                                 "stages",
                                 new Value.Sequence(
                                         promotion.stages().stream()
@@ -117,6 +116,15 @@ record PromotionDetailsCodec(JsonObject stored) {
 
     FleetChange withDetails(String step, FleetChange own) {
         return own.retaining(hashes("retained", step)).withPartial(hashes("partial", step));
+    }
+
+    /**
+     * Releases up to 0.7.0 hashed the statements of steps instead of their arguments, so no later
+     * commit shows whether it undoes or copies such a change. While that change soaks, it is then
+     * promoted only together with the later commit.
+     */
+    FleetChange ofWaitingSoak(FleetChange upstream) {
+        return stored.has("comparesArguments") ? upstream : upstream.asIncomplete();
     }
 
     MaskOrder.Facts masking(String step) {
