@@ -15,7 +15,7 @@ import { ExpediteField, SelectField } from './fields';
 import { GitRevertAdvice } from './GitRevertAdvice';
 import { PIN } from './PinNote';
 import { PlanDialog } from './PlanDialog';
-import { PlanView, unmaskedConsent, Warnings } from './PlanView';
+import { joinConsents, PlanView, unmaskedConsent, Warnings } from './PlanView';
 import { RollbackDialog } from './RollbackDialog';
 
 /** Undoes, accepts or promotes a commit. A promotion needs a selected fleet. */
@@ -84,9 +84,10 @@ function consentOf(kind: CommitVerb, { fleets }: CommitActionPlan) {
     case 'undo':
       return unmaskedConsent(fleets.flatMap(({ plan }) => plan ?? []));
     case 'promote':
-      return fleets.some(({ plan }) => plan?.warnings.length)
-        ? 'Promote despite the warnings'
-        : undefined;
+      return joinConsents(
+        fleets.some(({ plan }) => plan?.warnings.length) && 'Promote despite the warnings',
+        unmaskedConsent(fleets.flatMap(({ plan }) => plan ?? [])),
+      );
     case 'accept':
       return undefined;
   }

@@ -162,6 +162,11 @@ export function unmaskedConsent(plans: readonly ActionPlan[]): string | undefine
   );
 }
 
+/** The request's field for {@link unmaskedConsent}, whose checkbox the dialog requires. */
+export function unmaskedField(plan: ActionPlan | undefined): { allowUnmasked?: true } {
+  return plan && unmaskedConsent([plan]) ? { allowUnmasked: true } : {};
+}
+
 /** One checkbox names all that the operator agrees to. */
 export function joinConsents(...texts: (string | false | undefined)[]): string | undefined {
   return texts.filter(Boolean).join('. ') || undefined;

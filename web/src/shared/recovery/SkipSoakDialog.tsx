@@ -6,7 +6,7 @@ import type { RevisionTitle } from '../api/types';
 import { sentence } from '../lib/sentence';
 import { SelectField } from './fields';
 import { PlanDialog } from './PlanDialog';
-import { joinConsents, PlanView, planConsent, Warnings } from './PlanView';
+import { joinConsents, PlanView, planConsent, unmaskedField, Warnings } from './PlanView';
 
 /** Promotes a waiting revision and all before it, without their soak. */
 export function SkipSoakDialog({
@@ -46,7 +46,7 @@ export function SkipSoakDialog({
       send={({ planId }, reason) =>
         post(
           '/fleets/{name}/actions/promote',
-          { reason, revision, ...(planId && { planId }) },
+          { reason, revision, ...(planId && { planId }), ...unmaskedField(plan) },
           { path: { name } },
         )
       }

@@ -7,7 +7,7 @@ import { plural } from '../lib/numbers';
 import { ExpediteField, SelectField } from './fields';
 import { PIN } from './PinNote';
 import { PlanDialog } from './PlanDialog';
-import { PlanView, planConsent } from './PlanView';
+import { PlanView, planConsent, unmaskedField } from './PlanView';
 
 /** Returns a fleet to an earlier revision. Without `initial`, only the latest can be preselected. */
 export function UndoToRevisionDialog({
@@ -60,7 +60,7 @@ export function UndoToRevisionDialog({
       send={(_, reason) =>
         post(
           '/fleets/{name}/actions/revert',
-          { to, reason, expedite, ...(plan?.planId && { planId: plan.planId }) },
+          { to, reason, expedite, ...(plan?.planId && { planId: plan.planId }), ...unmaskedField(plan) },
           { path: { name } },
         )
       }

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { post } from '../api/client';
 import { unpinPlanQuery } from '../api/queries/plans';
 import { PlanDialog } from './PlanDialog';
-import { PlanView, planConsent } from './PlanView';
+import { PlanView, planConsent, unmaskedField } from './PlanView';
 
 export function UnpinDialog({ name, onClose }: { name: string; onClose: () => void }) {
   const query = useQuery(unpinPlanQuery(name));
@@ -16,7 +16,7 @@ export function UnpinDialog({ name, onClose }: { name: string; onClose: () => vo
       send={({ planId }, reason) =>
         post(
           '/fleets/{name}/actions/unpin',
-          { reason, ...(planId && { planId }) },
+          { reason, ...(planId && { planId }), ...unmaskedField(query.data) },
           { path: { name } },
         )
       }

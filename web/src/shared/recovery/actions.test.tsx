@@ -227,6 +227,18 @@ it.each<[string, Action, object]>([
   expect(submitButton().disabled).toBe(false);
 });
 
+it.each<[string, Action, object]>([
+  [`/fleets/${STAGING}/revert-plan`, { kind: 'revert', fleet: STAGING }, { ...revertPlan(STAGING), plan: UNMASKS }],
+  [`/fleets/${STAGING}/unpin-plan`, { kind: 'unpin', fleet: STAGING }, UNMASKS],
+  [`/fleets/${PRODUCTION}/promotion-plan`, SKIP, { ...promotionPlan(PRODUCTION), plan: UNMASKS }],
+])('sends the consent to what %s loses', async (path, action, plan) => {
+  const api = await open(action, { [path]: plan });
+  await consent(/without the required/);
+  await submit('Intended');
+  await closed();
+  expect(api.bodies).toMatchObject([{ allowUnmasked: true }]);
+});
+
 it('rolls back with consent if the plan cannot be loaded', async () => {
   const api = await open(
     { kind: 'rollback', rolloutId: PAUSED },

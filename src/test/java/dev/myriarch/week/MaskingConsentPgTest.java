@@ -1,5 +1,7 @@
 package dev.myriarch.week;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import dev.myriarch.testing.ApiClient;
 import java.util.regex.Pattern;
 import java.util.regex.Matcher;
@@ -20,12 +22,13 @@ final class MaskingConsentPgTest {
     private static final WeekDatabase DATABASE = WeekDatabase.create();
 
     @TempDir private Path directory;
-    private World world;
+    private PooledDatabase database;
+private World world;
     private Week week;
 
     @BeforeEach
     void start() {
-        PooledDatabase database = DATABASE.emptied();
+        database = DATABASE.emptied();
         world = new World(directory, database, _ -> {});
         week = new Week(world, "");
         week.start();
@@ -50,8 +53,19 @@ final class MaskingConsentPgTest {
         run("until pay-production.mask=v-secrets-cards-pins");
     }
 
-    @Test
-    void undoAndRevertBelowAMaskNeedConsent() {
+    /** The stored hashes of such a commit do not show whether the next one undoes it. */
+    @ParameterizedTest
+    @CsvSource({"false, v0", "true, v2"})
+    void commitThatSoaksAcrossTheUpgradeIsPromotedOnlyWithTheNextOne(boolean isUpgraded, String batch) {
+        run("push pay.queue=v1; until pay-staging.queue=v1; wait 2");
+        if (isUpgraded) {
+            database.update("UPDATE fleet_promotions SET details = details - 'comparesArguments'", _ -> {});
+        }
+
+        run("push pay.batch=v2; until pay-production.queue=v1; expect pay-production.batch=" + batch);
+    }
+
+    @Test void undoAndRevertBelowAMaskNeedConsent() {
         String bad = run("push pay.queue=v1; wait 8");
         run("push pay.mask=v-secrets; until pay-production.mask=v-secrets; wait 3");
 
@@ -86,9 +100,9 @@ run("wait 2; expect pay.mask=v-secrets");
     void resumeConsentsOnlyForTheFleetsOfTheOperator() {
         masked();
         run("push-undeclared pay.mask=v-secrets; wait 3");
-        String token = myrctl(0, "token create api staging --role operator --fleet pay-staging --quiet").strip();
+        String token = token("--role operator --fleet pay-staging");
 
-        CommandRun resume = world.leader().myrctl(token.lines().toList().getLast(), List.of("rollout", "resume", "pay-staging", "--allow-unmasked"));
+        CommandRun resume = world.leader().myrctl(token, List.of("rollout", "resume", "pay-staging", "--allow-unmasked"));
         assertThat(resume.exitCode()).as(resume.transcript()).isZero();
         run("until pay-staging.mask=v-secrets; wait 15; expect pay-production.mask=v-secrets-cards");
 
@@ -116,8 +130,12 @@ run("wait 2; expect pay.mask=v-secrets");
         run("push pay.mask=v-secrets-cards; until pay.mask=v-secrets-cards; wait 4");
     }
 
+    private String token(String options) {
+        return world.leader().myrctl(List.of(("token create test " + options).split(" ", -1))).out().strip();
+    }
+
     private int post(String path) {
-        return new ApiClient(world.leader().url(), Leader.API_TOKEN).post(path, "{\"reason\": \"test\"}");
+        return new ApiClient(world.leader().url(), token("--role operator")).post(path, "{\"reason\": \"test\"}");
     }
 
     private String run(String steps) {
