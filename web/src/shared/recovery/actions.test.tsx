@@ -234,7 +234,7 @@ it.each<[string, Action, object]>([
 ])('sends the consent to what %s loses', async (path, action, plan) => {
   const api = await open(action, { [path]: plan });
   await consent(/without the required/);
-  await submit('Intended');
+  await submit();
   await closed();
   expect(api.bodies).toMatchObject([{ allowUnmasked: true }]);
 });

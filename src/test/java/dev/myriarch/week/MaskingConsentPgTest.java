@@ -1,21 +1,21 @@
 package dev.myriarch.week;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.myriarch.testing.ApiClient;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.db.PooledDatabase;
 import dev.myriarch.myrctl.CommandRun;
+import dev.myriarch.testing.ApiClient;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Masks on their way through staging and production, and each way to consent to their loss. */
 final class MaskingConsentPgTest {
@@ -23,7 +23,7 @@ final class MaskingConsentPgTest {
 
     @TempDir private Path directory;
     private PooledDatabase database;
-private World world;
+    private World world;
     private Week week;
 
     @BeforeEach
@@ -56,16 +56,21 @@ private World world;
     /** The stored hashes of such a commit do not show whether the next one undoes it. */
     @ParameterizedTest
     @CsvSource({"false, v0", "true, v2"})
-    void commitThatSoaksAcrossTheUpgradeIsPromotedOnlyWithTheNextOne(boolean isUpgraded, String batch) {
+    void commitThatSoaksAcrossTheUpgradeIsPromotedOnlyWithTheNextOne(
+            boolean isUpgraded, String batch) {
         run("push pay.queue=v1; until pay-staging.queue=v1; wait 2");
         if (isUpgraded) {
-            database.update("UPDATE fleet_promotions SET details = details - 'comparesArguments'", _ -> {});
+            database.update(
+                    "UPDATE fleet_promotions SET details = details - 'comparesArguments'", _ -> {});
         }
 
-        run("push pay.batch=v2; until pay-production.queue=v1; expect pay-production.batch=" + batch);
+        run(
+                "push pay.batch=v2; until pay-production.queue=v1; expect pay-production.batch="
+                        + batch);
     }
 
-    @Test void undoAndRevertBelowAMaskNeedConsent() {
+    @Test
+    void undoAndRevertBelowAMaskNeedConsent() {
         String bad = run("push pay.queue=v1; wait 8");
         run("push pay.mask=v-secrets; until pay-production.mask=v-secrets; wait 3");
 
@@ -74,8 +79,8 @@ private World world;
                     .contains("mask no longer finds secrets", "--allow-unmasked");
         }
         assertThat(post("/fleets/pay-production/actions/revert")).isEqualTo(412);
-assertThat(post("/commits/" + bad + "/actions/undo")).isEqualTo(412);
-run("wait 2; expect pay.mask=v-secrets");
+        assertThat(post("/commits/" + bad + "/actions/undo")).isEqualTo(412);
+        run("wait 2; expect pay.mask=v-secrets");
 
         myrctl(0, "commit undo " + bad + " --reason test --yes --allow-unmasked");
         run("until pay.queue=v0");
@@ -89,7 +94,9 @@ run("wait 2; expect pay.mask=v-secrets");
         String shown = myrctl(0, "rollout show pay-staging");
         assertThat(shown).contains("logs: mask no longer finds cards");
         assertThat(myrctl(1, "rollout resume pay-staging --yes")).contains("no longer finds cards");
-        Matcher command = Pattern.compile("myrctl (commit accept \\w+|rollout accept-finding \\S+ \\S+)").matcher(shown);
+        Matcher command =
+                Pattern.compile("myrctl (commit accept \\w+|rollout accept-finding \\S+ \\S+)")
+                        .matcher(shown);
         assertThat(command.find()).as(shown).isTrue();
         myrctl(0, command.group(1) + " --reason test --yes");
 
@@ -102,9 +109,14 @@ run("wait 2; expect pay.mask=v-secrets");
         run("push-undeclared pay.mask=v-secrets; wait 3");
         String token = token("--role operator --fleet pay-staging");
 
-        CommandRun resume = world.leader().myrctl(token, List.of("rollout", "resume", "pay-staging", "--allow-unmasked"));
+        CommandRun resume =
+                world.leader()
+                        .myrctl(
+                                token,
+                                List.of("rollout", "resume", "pay-staging", "--allow-unmasked"));
         assertThat(resume.exitCode()).as(resume.transcript()).isZero();
-        run("until pay-staging.mask=v-secrets; wait 15; expect pay-production.mask=v-secrets-cards");
+        run(
+                "until pay-staging.mask=v-secrets; wait 15; expect pay-production.mask=v-secrets-cards");
 
         myrctl(0, "rollout resume pay-production --allow-unmasked --yes");
         run("until pay.mask=v-secrets");
@@ -115,10 +127,13 @@ run("wait 2; expect pay.mask=v-secrets");
         masked();
         run("push-undeclared pay.mask=v-secrets; wait 1");
 
-        assertThat(myrctl(1, "fleet promote pay-production --reason test --yes")).contains("no longer finds cards", "--allow-unmasked");
+        assertThat(myrctl(1, "fleet promote pay-production --reason test --yes"))
+                .contains("no longer finds cards", "--allow-unmasked");
         assertThat(post("/fleets/pay-production/actions/promote")).isEqualTo(412);
-        assertThat(myrctl(0, "fleet promote pay-production --reason test")).contains("although data may be exported unmasked");
-        run("until pay-production.mask=v-secrets; wait 4; revert pay-production; until pay-production.mask=v-secrets-cards; wait 4");
+        assertThat(myrctl(0, "fleet promote pay-production --reason test"))
+                .contains("although data may be exported unmasked");
+        run(
+                "until pay-production.mask=v-secrets; wait 4; revert pay-production; until pay-production.mask=v-secrets-cards; wait 4");
 
         assertThat(myrctl(1, "fleet unpin pay-production --yes")).contains("--allow-unmasked");
         assertThat(post("/fleets/pay-production/actions/unpin")).isEqualTo(412);
@@ -131,11 +146,15 @@ run("wait 2; expect pay.mask=v-secrets");
     }
 
     private String token(String options) {
-        return world.leader().myrctl(List.of(("token create test " + options).split(" ", -1))).out().strip();
+        return world.leader()
+                .myrctl(List.of(("token create test " + options).split(" ", -1)))
+                .out()
+                .strip();
     }
 
     private int post(String path) {
-        return new ApiClient(world.leader().url(), token("--role operator")).post(path, "{\"reason\": \"test\"}");
+        return new ApiClient(world.leader().url(), token("--role operator"))
+                .post(path, "{\"reason\": \"test\"}");
     }
 
     private String run(String steps) {

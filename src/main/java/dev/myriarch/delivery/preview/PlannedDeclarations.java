@@ -1,7 +1,5 @@
 package dev.myriarch.delivery.preview;
 
-import dev.myriarch.fleet.masking.MaskingDiff;
-import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutStore.RefChange;
@@ -11,6 +9,7 @@ import dev.myriarch.delivery.rollout.expectation.ChangeDraft;
 import dev.myriarch.delivery.rollout.expectation.ConfigChange;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
 import dev.myriarch.delivery.rollout.expectation.ExpectationRules;
+import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.gitops.model.ChangeObject;
 import dev.myriarch.fleet.gitops.model.Declaration;
@@ -20,6 +19,7 @@ import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.Issues;
 import dev.myriarch.fleet.gitops.model.Lazy;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.masking.MaskingDiff;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.IssueCode;
 import java.util.Collections;
@@ -55,7 +55,9 @@ public record PlannedDeclarations(
         Set<String> partlyChecked = new HashSet<>();
         Map<String, List<RefChange>> changes =
                 changes(sources.rollouts(), active, candidate, preview);
-        changes.keySet().removeIf(fleet -> !isAnalyzed(candidate, fleet) && !mayLoseMasking(preview, fleet));
+        changes.keySet()
+                .removeIf(
+                        fleet -> !isAnalyzed(candidate, fleet) && !mayLoseMasking(preview, fleet));
         changes.forEach((fleet, all) -> {
             if (all.size() > MAX_CHANGES) {
                 partlyChecked.add(fleet);
@@ -78,9 +80,19 @@ public record PlannedDeclarations(
                                 new PlannedConfigs(
                                         preview.texts(), preview.steps(), sources.rendered()));
                 if (change.isReadable()) {
-                    Expectations expected = ExpectationRules.of(change, candidate.declarations(fleet), history.renderedFor(agent), history.upstreamFor(agent), false);
+                    Expectations expected =
+                            ExpectationRules.of(
+                                    change,
+                                    candidate.declarations(fleet),
+                                    history.renderedFor(agent),
+                                    history.upstreamFor(agent),
+                                    false);
                     if (isAnalyzed(candidate, fleet)) {
-                        planner.add(fleet, change, expected, new Lazy<>(() -> history.undo(change, agent)));
+                        planner.add(
+                                fleet,
+                                change,
+                                expected,
+                                new Lazy<>(() -> history.undo(change, agent)));
                     } else {
                         planner.addMasking(fleet, change, expected);
                     }

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout;
 
-import java.util.stream.Stream;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.FindingCode;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What a rollout has stored about its data flow check. */
 public final class DataFlowNotes {
@@ -85,7 +85,9 @@ public final class DataFlowNotes {
 
     /** The losses of masking, then the {@link #measured} ones. */
     public static List<CheckFinding> findings(Rollout rollout) {
-        return Stream.concat(rollout.notes().masking().findings().stream(), measured(rollout).stream()).toList();
+        return Stream.concat(
+                        rollout.notes().masking().findings().stream(), measured(rollout).stream())
+                .toList();
     }
 
     /** Whether the analysis keeps the rollout paused. */

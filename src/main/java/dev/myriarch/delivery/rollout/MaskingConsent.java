@@ -13,7 +13,11 @@ import java.util.Set;
  * @param ids as in {@link dev.myriarch.fleet.masking.MaskingChange#ids}
  */
 public record MaskingConsent(
-        RolloutPurpose purpose, String revision, Set<String> commits, Set<String> ids, Acceptance by) {
+        RolloutPurpose purpose,
+        String revision,
+        Set<String> commits,
+        Set<String> ids,
+        Acceptance by) {
     public MaskingConsent {
         commits = Set.copyOf(commits);
         ids = Set.copyOf(ids);
@@ -24,6 +28,7 @@ public record MaskingConsent(
      */
     public boolean appliesTo(Rollout rollout, Set<String> brought) {
         return purpose == rollout.purpose()
-                && (revision.equals(rollout.change().to()) || !Collections.disjoint(commits, brought));
+                && (revision.equals(rollout.change().to())
+                        || !Collections.disjoint(commits, brought));
     }
 }

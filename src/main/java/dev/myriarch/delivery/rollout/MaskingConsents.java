@@ -29,14 +29,18 @@ public record MaskingConsents(RolloutStore rollouts, Snapshot active, Predicate<
         Map<Acceptance, Set<String>> accepted =
                 rollout.notes().masking().consents().entrySet().stream()
                         .filter(each -> each.getValue().by().equals(person))
-                        .collect(Collectors.groupingBy(Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toSet())));
+                        .collect(
+                                Collectors.groupingBy(
+                                        Map.Entry::getValue,
+                                        Collectors.mapping(Map.Entry::getKey, Collectors.toSet())));
         List<String> later = laterStages(rollout.change().fleet());
         if (accepted.isEmpty() || later.isEmpty() || rollout.purpose() != RolloutPurpose.CHANGE) {
             return;
         }
         Set<String> commits = rollouts.commits(rollout);
         accepted.forEach((by, ids) -> {
-            var consent = new MaskingConsent(rollout.purpose(), rollout.change().to(), commits, ids, by);
+            var consent =
+                    new MaskingConsent(rollout.purpose(), rollout.change().to(), commits, ids, by);
             later.forEach(each -> rollouts.addConsent(each, consent));
         });
     }

@@ -52,7 +52,10 @@ public record MaskingNotes(List<Loss> losses) {
     public MaskingNotes accepting(List<CheckFinding> findings, Acceptance by) {
         return new MaskingNotes(
                 losses.stream()
-                        .map(each -> findings.contains(each.finding) ? new Loss(each.finding.accepted(by), each.ids) : each)
+                        .map(each ->
+                                findings.contains(each.finding)
+                                        ? new Loss(each.finding.accepted(by), each.ids)
+                                        : each)
                         .toList());
     }
 }

@@ -15,7 +15,9 @@ public final class RevisionVerdict {
             case COMPLETED -> onlyFails ? State.FAILING : completed(rollout);
             case PENDING, RUNNING, WAITING_APPROVAL -> onlyFails ? State.FAILING : State.CANDIDATE;
             case PAUSED ->
-                    hasFailure(rollout) || counts.unhealthyBefore() > 0 || !rollout.notes().masking().open().isEmpty()
+                    hasFailure(rollout)
+                                    || counts.unhealthyBefore() > 0
+                                    || !rollout.notes().masking().open().isEmpty()
                             ? State.FAILING
                             : State.CANDIDATE;
             case SUPERSEDED -> hasFailure(rollout) ? State.FAILING : State.CANDIDATE;

@@ -19,7 +19,7 @@ public record RolloutNotes(
         PauseNotes pause,
         Map<OperatorOverride.Kind, OperatorOverride> overrides,
         ProgressNotes progress,
- MaskingNotes masking) {
+        MaskingNotes masking) {
     public static final RolloutNotes NONE =
             new RolloutNotes(
                     Set.of(),
@@ -29,7 +29,8 @@ public record RolloutNotes(
                     PlanNotes.NONE,
                     PauseNotes.NONE,
                     Map.of(),
-                    ProgressNotes.NONE, MaskingNotes.NONE);
+                    ProgressNotes.NONE,
+                    MaskingNotes.NONE);
 
     public RolloutNotes {
         flags = Set.copyOf(flags);
@@ -47,7 +48,8 @@ public record RolloutNotes(
     public RolloutNotes with(RolloutFlag flag) {
         Set<RolloutFlag> more = EnumSet.of(flag);
         more.addAll(flags);
-        return new RolloutNotes(more, authors, fleet, version, plan, pause, overrides, progress, masking);
+        return new RolloutNotes(
+                more, authors, fleet, version, plan, pause, overrides, progress, masking);
     }
 
     public RolloutNotes withIf(boolean condition, RolloutFlag flag) {
@@ -57,37 +59,66 @@ public record RolloutNotes(
     public RolloutNotes with(OperatorOverride.Kind kind, OperatorOverride override) {
         Map<OperatorOverride.Kind, OperatorOverride> more = new HashMap<>(overrides);
         more.put(kind, override);
-        return new RolloutNotes(flags, authors, fleet, version, plan, pause, more, progress, masking);
+        return new RolloutNotes(
+                flags, authors, fleet, version, plan, pause, more, progress, masking);
     }
 
     public RolloutNotes with(RolloutAuthors next) {
-        return new RolloutNotes(flags, next, fleet, version, plan, pause, overrides, progress, masking);
+        return new RolloutNotes(
+                flags, next, fleet, version, plan, pause, overrides, progress, masking);
     }
 
     public RolloutNotes with(FleetNotes next) {
-        return new RolloutNotes(flags, authors, next, version, plan, pause, overrides, progress, masking);
+        return new RolloutNotes(
+                flags, authors, next, version, plan, pause, overrides, progress, masking);
     }
 
     public RolloutNotes with(VersionNotes next) {
-        return new RolloutNotes(flags, authors, fleet, next, plan, pause, overrides, progress, masking);
+        return new RolloutNotes(
+                flags, authors, fleet, next, plan, pause, overrides, progress, masking);
     }
 
     public RolloutNotes with(MaskingNotes next) {
-        return new RolloutNotes(flags, authors, fleet, version, plan, pause, overrides, progress, next);
+        return new RolloutNotes(
+                flags, authors, fleet, version, plan, pause, overrides, progress, next);
     }
 
     public RolloutNotes withPlan(UnaryOperator<PlanNotes> change) {
         return new RolloutNotes(
-                flags, authors, fleet, version, change.apply(plan), pause, overrides, progress, masking);
+                flags,
+                authors,
+                fleet,
+                version,
+                change.apply(plan),
+                pause,
+                overrides,
+                progress,
+                masking);
     }
 
     public RolloutNotes withPause(UnaryOperator<PauseNotes> change) {
         return new RolloutNotes(
-                flags, authors, fleet, version, plan, change.apply(pause), overrides, progress, masking);
+                flags,
+                authors,
+                fleet,
+                version,
+                plan,
+                change.apply(pause),
+                overrides,
+                progress,
+                masking);
     }
 
     public RolloutNotes withProgress(UnaryOperator<ProgressNotes> change) {
         return new RolloutNotes(
-                flags, authors, fleet, version, plan, pause, overrides, change.apply(progress), masking);
+                flags,
+                authors,
+                fleet,
+                version,
+                plan,
+                pause,
+                overrides,
+                change.apply(progress),
+                masking);
     }
 }

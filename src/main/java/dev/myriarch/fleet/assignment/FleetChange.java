@@ -215,7 +215,16 @@ public record FleetChange(
     public FleetChange asIncomplete() {
         return isIncomplete() || !changesConfiguration()
                 ? this
-                : new FleetChange(Stream.concat(settings.stream(), Stream.of(Setting.summary(OTHER_PATHS, settings.stream()))).toList(), forward, backward, versions, retained, partial);
+                : new FleetChange(
+                        Stream.concat(
+                                        settings.stream(),
+                                        Stream.of(Setting.summary(OTHER_PATHS, settings.stream())))
+                                .toList(),
+                        forward,
+                        backward,
+                        versions,
+                        retained,
+                        partial);
     }
 
     /** Whether its settings are declarations that change nothing for the fleet's present agents. */

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares what two revisions give the agents of a fleet, with {@link StepSettings}. For a fleet without agents it compares
- * the declarations. Thread-safe.
+ * Compares what two revisions give the agents of a fleet, with {@link StepSettings}. For a fleet
+ * without agents it compares the declarations. Thread-safe.
  */
 public final class FleetComparison {
     private final Function<String, Stream<Agent>> members;

@@ -1,10 +1,10 @@
 package dev.myriarch.fleet.assignment;
 
-import dev.myriarch.lib.json.Json;
 import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,7 +25,7 @@ final class StepSettings {
         if (processors.isEmpty()) {
             return whole;
         }
-        for (ConfigSteps.Entry step : ConfigSteps.of(config.steps()).entries()) {
+        for (ConfigSteps.Entry step : ConfigSteps.of(config).entries()) {
             step.processors().forEach(id -> processors.replace(id, settings(step)));
         }
         Map<String, Value> sections = new LinkedHashMap<>(whole.entriesOrEmpty());

@@ -59,7 +59,7 @@ public final class ChangeFiles {
     }
 
     /** The entries of a proposed file; none if this version cannot read it. */
-    static List<DeclaredEffect> effects(String yaml) {
+    public static List<DeclaredEffect> effects(String yaml) {
         // An unconfirmed total loss under drops would make the whole file invalid.
         ParsedRepository parsed = read(yaml.split("\n  drops:\n", 2)[0]);
         return parsed.issues().stream().anyMatch(Issue::isError)

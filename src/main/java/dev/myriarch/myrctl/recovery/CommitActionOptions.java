@@ -52,7 +52,9 @@ public final class CommitActionOptions {
     public record Action(
             Call<CommitActionPlanView> plan,
             Call<CommitActionResultView> call,
-            Map<String, Value> fields, UnmaskedOption unmasked) { Operation operation() {
+            Map<String, Value> fields,
+            UnmaskedOption unmasked) {
+        Operation operation() {
             return call.operation();
         }
 
@@ -98,7 +100,10 @@ public final class CommitActionOptions {
         if (plan.planId().isEmpty()) {
             return new Outcome(plan, summary + "\n" + ActionPlanText.gitRevert(plan), false);
         }
-boolean lacksConsent = !action.unmasked().isGiven() && ActionPlanText.fleetPlans(plan).stream().anyMatch(each -> !each.lostRequired().isEmpty());
+        boolean lacksConsent =
+                !action.unmasked().isGiven()
+                        && ActionPlanText.fleetPlans(plan).stream()
+                                .anyMatch(each -> !each.lostRequired().isEmpty());
         String text =
                 action.operation() == Operation.UNDO_COMMIT
                         ? undoText(plan)
@@ -114,7 +119,9 @@ boolean lacksConsent = !action.unmasked().isGiven() && ActionPlanText.fleetPlans
         if (lacksConsent) {
             throw CommandException.negative(CONSENT);
         }
-        body.putAll(action.unmasked().confirm(cli, confirmation, summary, ActionPlanText.fleetPlans(plan)));
+        body.putAll(
+                action.unmasked()
+                        .confirm(cli, confirmation, summary, ActionPlanText.fleetPlans(plan)));
         body.putAll(PlanRequests.id(plan.planId()));
         return outcome(server.post(action.call(), Map.of("sha", sha), body));
     }

@@ -45,7 +45,7 @@ public final class PromoteOptions {
     private boolean isDryRun;
 
     @Mixin private final UnmaskedOption unmasked = new UnmaskedOption();
-@Mixin private final ConfirmationPrompt confirmation = new ConfirmationPrompt();
+    @Mixin private final ConfirmationPrompt confirmation = new ConfirmationPrompt();
 
     public boolean isDryRun() {
         return isDryRun;
@@ -78,7 +78,12 @@ public final class PromoteOptions {
             cli.err().print(PlanSteps.first(plan, PromotionPlanView::new, PromotionPlanText::of));
             cli.err().flush();
             Map<String, Value> body = new LinkedHashMap<>(reason);
-body.putAll(unmasked.confirm(cli, confirmation, "Promote to fleet " + OutputText.plain(fleet), List.of(plan.plan())));
+            body.putAll(
+                    unmasked.confirm(
+                            cli,
+                            confirmation,
+                            "Promote to fleet " + OutputText.plain(fleet),
+                            List.of(plan.plan())));
             body.put(field(), Value.of(plan.revision()));
             body.putAll(PlanRequests.id(plan.planId()));
             try {

@@ -16,7 +16,8 @@ import picocli.CommandLine.Option;
 public final class UnmaskedOption {
     @Option(
             names = "--allow-unmasked",
-            description = "Consents to lost or altered masking, so that data may be exported unmasked.")
+            description =
+                    "Consents to lost or altered masking, so that data may be exported unmasked.")
     private boolean isGiven;
 
     public boolean isGiven() {
@@ -34,11 +35,16 @@ public final class UnmaskedOption {
      * @return the field for the request
      * @throws CommandException without a consent
      */
-    public Map<String, Value> confirm(CliContext cli, ConfirmationPrompt prompt, String question, List<ActionPlanView> plans) {
+    public Map<String, Value> confirm(
+            CliContext cli,
+            ConfirmationPrompt prompt,
+            String question,
+            List<ActionPlanView> plans) {
         List<String> lost = ActionPlanText.lostMasking(plans);
         if (!lost.isEmpty() && !isGiven && prompt.isSkipped()) {
             throw CommandException.negative(
-                    "nothing was done, because data may be exported unmasked (%s); to consent, add --allow-unmasked".formatted(String.join("; ", lost)));
+                    "nothing was done, because data may be exported unmasked (%s); to consent, add --allow-unmasked"
+                            .formatted(String.join("; ", lost)));
         }
         prompt.ask(cli, question + ActionPlanText.despiteLostMasking(plans));
         return field(isGiven || !lost.isEmpty());

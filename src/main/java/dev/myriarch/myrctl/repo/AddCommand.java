@@ -297,6 +297,11 @@ public final class AddCommand implements Callable<Integer> {
                                         .formatted(each.code(), OutputText.plain(each.message()))));
         DeclarationPlanner effects = proposal.planner();
         effects.allowIdleSources();
+        if (effects.omitMaskingLosses()) {
+            cli.out()
+                    .println(
+                            "note: this loses or alters masking, so its rollout starts paused; \"myrctl diff\" names the loss, and \"myrctl add change\" declares it");
+        }
         effects.drafts(next, proposal.named())
                 .forEach(draft -> ChangeFiles.write(cli, root, draft));
         EffectNotes.of(effects, proposal.evidence())

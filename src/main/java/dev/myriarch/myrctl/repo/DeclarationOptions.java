@@ -143,6 +143,10 @@ public final class DeclarationOptions {
                                 fleets.isEmpty()
                                         ? fleet.selfTelemetry().isPresent()
                                         : fleets.contains(fleet.name()));
+        forEachSample(
+                both,
+                fleet -> fleets.isEmpty() && fleet.selfTelemetry().isEmpty(),
+                proposal.planner::addMasking);
         var pending = PendingChanges.between(both.before(), both.after());
         List<RepositoryFile> files = RepositoryFiles.read(cli, root).files();
         List<ChangeDraft> updates =
@@ -308,17 +312,27 @@ public final class DeclarationOptions {
     private static DeclarationPlanner ofSampleAgents(
             DiffSides.Snapshots both, Predicate<Fleet> wanted) {
         var planner = new DeclarationPlanner();
+        forEachSample(both, wanted, planner::add);
+        return planner;
+    }
+
+    @FunctionalInterface
+    private interface SampleChange {
+        void accept(String fleet, RenderedRevision before, RenderedRevision after);
+    }
+
+    private static void forEachSample(
+            DiffSides.Snapshots both, Predicate<Fleet> wanted, SampleChange change) {
         for (SampleAgent sample : both.after().samples()) {
             Optional<Fleet> old = fleet(both.before(), sample);
             Optional<Fleet> next = fleet(both.after(), sample).filter(wanted);
             if (old.isPresent() && next.isPresent()) {
-                planner.add(
+                change.accept(
                         next.get().name(),
                         render(both.before(), old.get(), sample),
                         render(both.after(), next.get(), sample));
             }
         }
-        return planner;
     }
 
     private static Optional<Fleet> fleet(Snapshot snapshot, SampleAgent sample) {

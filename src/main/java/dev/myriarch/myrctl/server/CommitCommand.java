@@ -1,6 +1,5 @@
 package dev.myriarch.myrctl.server;
 
-import dev.myriarch.myrctl.recovery.UnmaskedOption;
 import static dev.myriarch.myrctl.cli.OutputText.plain;
 
 import dev.myriarch.lib.base.Plural;
@@ -10,6 +9,7 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.recovery.CommitActionOptions;
+import dev.myriarch.myrctl.recovery.UnmaskedOption;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.ChangeIssues;
 import dev.myriarch.platform.gen.view.CommitActionPlanView;
@@ -56,13 +56,15 @@ public final class CommitCommand {
             @Mixin RequiredReasonOption reason,
             @Mixin ActionOptions options) {
         Map<String, Value> fields = reason.body();
-        
+
         fields.put("expedite", Value.of(expedite));
         return run(
                 commit,
                 new CommitActionOptions.Action(
                         CommitActionPlanView.GET_COMMIT_UNDO_PLAN,
-                        CommitActionResultView.UNDO_COMMIT, fields, unmasked),
+                        CommitActionResultView.UNDO_COMMIT,
+                        fields,
+                        unmasked),
                 options);
     }
 
@@ -78,7 +80,9 @@ public final class CommitCommand {
                 commit,
                 new CommitActionOptions.Action(
                         CommitActionPlanView.GET_COMMIT_ACCEPT_PLAN,
-                        CommitActionResultView.ACCEPT_COMMIT, reason.body(), new UnmaskedOption()),
+                        CommitActionResultView.ACCEPT_COMMIT,
+                        reason.body(),
+                        new UnmaskedOption()),
                 options);
     }
 
@@ -86,7 +90,8 @@ public final class CommitCommand {
             name = "promote",
             description =
                     "Shows the plan, then gives fleets an urgent commit without its soak: alone where possible, and otherwise with the commits before it.")
-    int promote(@Mixin UnmaskedOption unmasked,
+    int promote(
+            @Mixin UnmaskedOption unmasked,
             @Mixin CommitActionOptions commit,
             @Mixin RequiredReasonOption reason,
             @Mixin ActionOptions options) {
@@ -94,7 +99,9 @@ public final class CommitCommand {
                 commit,
                 new CommitActionOptions.Action(
                         CommitActionPlanView.GET_COMMIT_PROMOTE_PLAN,
-                        CommitActionResultView.PROMOTE_COMMIT, reason.body(), unmasked),
+                        CommitActionResultView.PROMOTE_COMMIT,
+                        reason.body(),
+                        unmasked),
                 options);
     }
 

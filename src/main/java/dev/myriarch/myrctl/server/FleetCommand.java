@@ -1,6 +1,5 @@
 package dev.myriarch.myrctl.server;
 
-import dev.myriarch.myrctl.recovery.UnmaskedOption;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
@@ -12,6 +11,7 @@ import dev.myriarch.myrctl.recovery.ActionPlanText;
 import dev.myriarch.myrctl.recovery.PlanRequests;
 import dev.myriarch.myrctl.recovery.PromoteOptions;
 import dev.myriarch.myrctl.recovery.PromotionPlanText;
+import dev.myriarch.myrctl.recovery.UnmaskedOption;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.FailureFormatter;
 import dev.myriarch.myrctl.view.PlanSteps;
@@ -70,7 +70,10 @@ public final class FleetCommand {
             @Option(
                             names = "--dry-run",
                             description = "Shows the revisions and the diff, and changes nothing.")
-                    boolean dryRun, @Mixin UnmaskedOption unmasked, @Mixin RequiredReasonOption reason, @Mixin ConfirmationPrompt confirmation,
+                    boolean dryRun,
+            @Mixin UnmaskedOption unmasked,
+            @Mixin RequiredReasonOption reason,
+            @Mixin ConfirmationPrompt confirmation,
             @Mixin ActionOptions options) {
         Map<String, String> path = Map.of("name", fleet);
         Map<String, Value> body = reason.body();
@@ -95,7 +98,12 @@ public final class FleetCommand {
                 cli.err().print(PlanSteps.first(plan, RevertPlanView::new, text));
                 cli.err().print(TermNotes.PIN);
                 cli.err().flush();
-                body.putAll(unmasked.confirm(cli, confirmation, "Undo this in fleet " + fleet, List.of(plan.plan())));
+                body.putAll(
+                        unmasked.confirm(
+                                cli,
+                                confirmation,
+                                "Undo this in fleet " + fleet,
+                                List.of(plan.plan())));
                 body.put("to", Value.of(plan.to()));
                 if (!confirmation.isSkipped()) {
                     body.putAll(PlanRequests.id(plan.plan().planId()));
@@ -170,7 +178,8 @@ public final class FleetCommand {
                     "Shows the commits and the diff, then lets a fleet follow Git again after an undo, also if Git still has the undone change.")
     int unpin(
             @Parameters(paramLabel = "FLEET", description = "Fleet name.") String fleet,
-            @Option(names = "--dry-run", description = PlanRequests.DRY_RUN) boolean dryRun, @Mixin UnmaskedOption unmasked,
+            @Option(names = "--dry-run", description = PlanRequests.DRY_RUN) boolean dryRun,
+            @Mixin UnmaskedOption unmasked,
             @Mixin ReasonOption reason,
             @Mixin ConfirmationPrompt confirmation,
             @Mixin ActionOptions options) {
@@ -189,9 +198,14 @@ public final class FleetCommand {
                 server -> {
                     Map<String, Value> body = reason.body();
                     ActionPlanView shown = PlanRequests.show(cli, () -> plan.apply(server));
-PlanRequests.requireAccepted(shown.refusal());
-body.putAll(unmasked.confirm(cli, confirmation, "Unpin fleet " + OutputText.plain(fleet), List.of(shown)));
-body.putAll(PlanRequests.id(shown.planId()));
+                    PlanRequests.requireAccepted(shown.refusal());
+                    body.putAll(
+                            unmasked.confirm(
+                                    cli,
+                                    confirmation,
+                                    "Unpin fleet " + OutputText.plain(fleet),
+                                    List.of(shown)));
+                    body.putAll(PlanRequests.id(shown.planId()));
                     return server.post(FleetActionResultView.UNPIN_FLEET, path, body);
                 },
                 RevertFormatter::result);

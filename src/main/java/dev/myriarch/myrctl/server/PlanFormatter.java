@@ -2,8 +2,10 @@ package dev.myriarch.myrctl.server;
 
 import static dev.myriarch.myrctl.cli.OutputText.plain;
 
+import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.ShortRevision;
+import dev.myriarch.myrctl.declare.ChangeFiles;
 import dev.myriarch.myrctl.declare.PlanDeclarations;
 import dev.myriarch.myrctl.report.Markdown;
 import dev.myriarch.myrctl.view.Durations;
@@ -144,11 +146,30 @@ final class PlanFormatter {
                                 "", "\n**" + Markdown.escaped(title(fleet)) + "**\n\n", ""));
     }
 
+    private static boolean hasUndeclaredLoss(GitOpsPlanView plan, GitOpsPlanFleetView fleet) {
+        List<String> losing =
+                fleet.pipelines().masking().stream()
+                        .filter(each -> !each.kind().equals("gained"))
+                        .map(each -> each.processor())
+                        .toList();
+        return plan.missingDeclarations().stream()
+                .filter(each -> each.fleets().contains(fleet.name()))
+                .flatMap(each -> ChangeFiles.effects(each.yaml()).stream())
+                .anyMatch(each ->
+                        each.type() == DeclaredEffect.Type.LEAVES_PATH
+                                && losing.contains(each.component().id()));
+    }
+
     private static List<String> warnings(GitOpsPlanView plan) {
         List<String> lines = new ArrayList<>();
         for (GitOpsPlanFleetView fleet : plan.fleets()) {
             MaskingText.warnings(fleet.pipelines().masking())
                     .forEach(each -> lines.add(plain(fleet.name()) + ": " + each));
+            if (hasUndeclaredLoss(plan, fleet)) {
+                lines.add(
+                        plain(fleet.name())
+                                + ": the rollout starts paused, until that is declared or accepted");
+            }
         }
         plan.moves().forEach(move -> lines.add(plain(move.text())));
         for (MoveApprovalView approval : plan.moveApprovals()) {

@@ -1,6 +1,5 @@
 package dev.myriarch.myrctl.server;
 
-import dev.myriarch.myrctl.recovery.UnmaskedOption;
 import static dev.myriarch.myrctl.cli.OutputText.plain;
 
 import dev.myriarch.lib.base.GoDuration;
@@ -12,6 +11,7 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FormatOption;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.recovery.PlanRequests;
+import dev.myriarch.myrctl.recovery.UnmaskedOption;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
 import dev.myriarch.myrctl.remote.RolloutPages;
@@ -159,7 +159,11 @@ public final class RolloutCommand {
 
     @Command(name = "resume", description = "Resumes a paused rollout.")
     int resume(@Mixin RolloutControlOptions control, @Mixin UnmaskedOption unmasked) {
-        return control.release(cli, "resume", RolloutView.RESUME_ROLLOUT, UnmaskedOption.field(unmasked.isGiven()));
+        return control.release(
+                cli,
+                "resume",
+                RolloutView.RESUME_ROLLOUT,
+                UnmaskedOption.field(unmasked.isGiven()));
     }
 
     @Command(name = "abort", description = "Stops a rollout. Agents keep what they run.")

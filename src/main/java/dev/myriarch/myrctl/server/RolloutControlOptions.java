@@ -79,7 +79,8 @@ final class RolloutControlOptions {
     }
 
     /** Names the holds that the action releases, before the prompt and also without one. */
-    int release(CliContext cli, String verb, Call<RolloutView> operation, Map<String, Value> fields) {
+    int release(
+            CliContext cli, String verb, Call<RolloutView> operation, Map<String, Value> fields) {
         return options.run(
                 cli,
                 server -> {

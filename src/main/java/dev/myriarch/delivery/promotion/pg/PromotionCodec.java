@@ -192,7 +192,10 @@ final class PromotionCodec {
     private static Soak soak(JsonObject stored, Soak.Notes notes, PromotionDetailsCodec details) {
         FleetChange change = change(stored.object("change"));
         Soak.State state = Soak.State.valueOf(stored.text("state"));
-        return new Soak(state == Soak.State.SOAKED ? change : details.ofWaitingSoak(change), versions(stored), state,
+        return new Soak(
+                state == Soak.State.SOAKED ? change : details.ofWaitingSoak(change),
+                versions(stored),
+                state,
                 Duration.parse(stored.text("soaked")),
                 stored.texts("cutShort").stream().map(Long::valueOf).collect(Collectors.toSet()),
                 stored.flag("startedLate"),

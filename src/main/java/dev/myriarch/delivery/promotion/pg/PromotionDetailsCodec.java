@@ -74,7 +74,10 @@ record PromotionDetailsCodec(JsonObject stored) {
                                 new Value.Mapping(notes),
                                 "conditions",
                                 new Value.Mapping(conditions),
-                                "comparesArguments", Value.of(true), "stagesOf", Value.of(fingerprint(promotion)),
+                                "comparesArguments",
+                                Value.of(true),
+                                "stagesOf",
+                                Value.of(fingerprint(promotion)),
                                 "stages",
                                 new Value.Sequence(
                                         promotion.stages().stream()

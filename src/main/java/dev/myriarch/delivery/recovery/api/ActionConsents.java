@@ -24,17 +24,24 @@ record ActionConsents(FleetContext context, Snapshot active, Principal caller) {
     void take(List<ActionPlan> plans, RolloutPurpose purpose, boolean allowUnmasked) {
         String lost =
                 plans.stream()
-                        .flatMap(plan -> plan.needingConsent().stream().map(each -> "in fleet %s, %s".formatted(plan.target().fleet(), each)))
+                        .flatMap(plan ->
+                                plan.needingConsent().stream()
+                                        .map(each ->
+                                                "in fleet %s, %s"
+                                                        .formatted(plan.target().fleet(), each)))
                         .limit(MAX_NAMED)
                         .collect(Collectors.joining("; "));
         if (!lost.isEmpty() && !allowUnmasked) {
             throw new MyriarchException(
                     ErrorCode.PRECONDITION_FAILED,
-                    "data may be exported unmasked: %s; commit a fix that keeps the masking, or consent with allowUnmasked (myrctl: --allow-unmasked)".formatted(lost));
+                    "data may be exported unmasked: %s; commit a fix that keeps the masking, or consent with allowUnmasked (myrctl: --allow-unmasked)"
+                            .formatted(lost));
         }
         var consents = new MaskingConsents(context.rollouts(), active, caller.fleets()::changes);
         for (ActionPlan plan : plans) {
-            consents.give(plan.target().fleet(), plan.consent(purpose, caller.reference(), context.clock().instant()));
+            consents.give(
+                    plan.target().fleet(),
+                    plan.consent(purpose, caller.reference(), context.clock().instant()));
         }
     }
 }

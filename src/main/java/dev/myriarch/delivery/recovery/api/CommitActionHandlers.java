@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.recovery.api;
 
-import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.preview.RenderLimiter;
 import dev.myriarch.delivery.promotion.PromotionChoice;
 import dev.myriarch.delivery.recovery.api.CommitPlan.Verb;
@@ -8,6 +7,7 @@ import dev.myriarch.delivery.recovery.commit.AppliedCommit;
 import dev.myriarch.delivery.recovery.commit.CommitPromotion;
 import dev.myriarch.delivery.recovery.commit.CommitUndo;
 import dev.myriarch.delivery.recovery.commit.FleetAction;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.api.CommitLookup;
 import dev.myriarch.delivery.rollout.api.RolloutHandlers;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -118,7 +118,10 @@ public record CommitActionHandlers(
         CommitPlan plan = plan(verb, request, named, isExpedited);
         require(plan, body);
         new ActionConsents(runner.context(), plan.request().active(), caller)
-                .take(plan.plans(), verb == Verb.UNDO ? RolloutPurpose.REVERT : RolloutPurpose.CHANGE, body.allowUnmasked().orElse(false));
+                .take(
+                        plan.plans(),
+                        verb == Verb.UNDO ? RolloutPurpose.REVERT : RolloutPurpose.CHANGE,
+                        body.allowUnmasked().orElse(false));
         CommitActionPlanDto shown = plan.body(bodies);
         List<CommitFleetResultDto> results =
                 runner.run(plan, RolloutHandlers.person(request), reason, isExpedited);
@@ -140,6 +143,5 @@ public record CommitActionHandlers(
             throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, plan.summary());
         }
         ActionChecks.requireShown(body.planId().orElse(""), plan.id());
-        
     }
 }

@@ -1,9 +1,9 @@
 package dev.myriarch.delivery.recovery.api;
 
 import dev.myriarch.delivery.recovery.commit.FleetAction;
-import dev.myriarch.delivery.rollout.LaterStages;
 import dev.myriarch.delivery.recovery.plan.ActionPlan;
 import dev.myriarch.delivery.recovery.plan.CommitDelta;
+import dev.myriarch.delivery.rollout.LaterStages;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.fleet.gitops.api.CommitBodies;
 import dev.myriarch.fleet.gitops.model.CommitChange;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What an action on a commit would do in all its fleets, and how the API shows that. Pure.
@@ -145,8 +144,8 @@ record CommitPlan(
                 .summary(summary())
                 .fleets(actions.stream().map(each -> body(each, plans)).toList())
                 .otherFleets(request.otherFleets())
-.needsConsent(plans().stream().anyMatch(each -> !each.needingConsent().isEmpty()))
- .gitRevert(git.map(each -> CommitBodies.revert(each, request.caller().fleets())));
+                .needsConsent(plans().stream().anyMatch(each -> !each.needingConsent().isEmpty()))
+                .gitRevert(git.map(each -> CommitBodies.revert(each, request.caller().fleets())));
     }
 
     private static CommitFleetPlanDto body(FleetAction action, ActionPlanBodies plans) {

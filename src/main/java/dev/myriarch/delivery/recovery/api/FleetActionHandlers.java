@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.recovery.api;
 
-import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.history.UndoReason;
 import dev.myriarch.delivery.preview.RenderLimiter;
 import dev.myriarch.delivery.promotion.controller.WithdrawnPromotions;
@@ -13,6 +12,7 @@ import dev.myriarch.delivery.recovery.plan.ActionPlan;
 import dev.myriarch.delivery.recovery.plan.ActionPlanner;
 import dev.myriarch.delivery.recovery.plan.PinPlanner;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.lib.base.ErrorCode;
@@ -144,7 +144,11 @@ public final class FleetActionHandlers {
         plans.action()
                 .ifPresent(each -> ActionChecks.requireShown(body.planId().orElse(""), each.id()));
         new ActionConsents(context, found.active(), caller)
-                .take(plans.action().filter(_ -> plans.revert().refusal().isEmpty()).stream().toList(), RolloutPurpose.REVERT, body.allowUnmasked().orElse(false));
+                .take(
+                        plans.action().filter(_ -> plans.revert().refusal().isEmpty()).stream()
+                                .toList(),
+                        RolloutPurpose.REVERT,
+                        body.allowUnmasked().orElse(false));
         Instant now = context.clock().instant();
         Pin pin =
                 reverts.revert(
@@ -205,8 +209,9 @@ public final class FleetActionHandlers {
             throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, refusal.get());
         }
         ActionChecks.requireShown(body.planId().orElse(""), plan.id());
-new ActionConsents(context, found.active(), caller).take(List.of(plan), RolloutPurpose.CHANGE, body.allowUnmasked().orElse(false));
-Pin pin = reverts.unpin(found.name(), caller.reference(), body.reason().orElse("").strip());
+        new ActionConsents(context, found.active(), caller)
+                .take(List.of(plan), RolloutPurpose.CHANGE, body.allowUnmasked().orElse(false));
+        Pin pin = reverts.unpin(found.name(), caller.reference(), body.reason().orElse("").strip());
         return result(
                 "fleet %s follows revision %s again, under its policy%s"
                         .formatted(pin.fleet(), plan.revisionName(), plan.consequences()),

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.recovery.api;
 
-import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.preview.RenderLimiter;
 import dev.myriarch.delivery.promotion.Promotion;
 import dev.myriarch.delivery.promotion.PromotionChoice;
@@ -11,6 +10,7 @@ import dev.myriarch.delivery.promotion.api.PromotionBodies;
 import dev.myriarch.delivery.recovery.plan.ActionPlan;
 import dev.myriarch.delivery.recovery.plan.PromotionPlan;
 import dev.myriarch.delivery.recovery.plan.PromotionPlanner;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.fleet.gitops.sync.CommitHistory;
@@ -103,7 +103,10 @@ public record PromotionHandlers(
         // Planned first, because the leader may start the rollout as soon as the choice is stored.
         PromotionPlan plan = renderings.takeOrExpire(plan(found, expected));
         new ActionConsents(planner.planner().context(), found.active(), caller)
-                .take(plan.action().stream().toList(), RolloutPurpose.CHANGE, body.allowUnmasked().orElse(false));
+                .take(
+                        plan.action().stream().toList(),
+                        RolloutPurpose.CHANGE,
+                        body.allowUnmasked().orElse(false));
         PromotionChoice choice = store(found, wanted, body.planId().orElse(""), reason);
         if (!choice.id().equals(expected.id())) {
             plan = renderings.takeOrExpire(plan(found, choice));

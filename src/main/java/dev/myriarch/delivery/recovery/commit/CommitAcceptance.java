@@ -1,8 +1,8 @@
 package dev.myriarch.delivery.recovery.commit;
 
+import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.LaterStages;
 import dev.myriarch.delivery.rollout.MaskingConsents;
-import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -122,7 +122,13 @@ public record CommitAcceptance(
             String reason) {
         for (String later : action.laterFleets()) {
             inAdvance.accept(
-                    commit.change().sha(), later, action.findings().stream().filter(each -> each.subject().maskingLoss().isEmpty()).toList(), by.reference(), reason);
+                    commit.change().sha(),
+                    later,
+                    action.findings().stream()
+                            .filter(each -> each.subject().maskingLoss().isEmpty())
+                            .toList(),
+                    by.reference(),
+                    reason);
         }
         for (FleetAction.Pause pause : action.pauses()) {
             actor.accept(
@@ -134,7 +140,9 @@ public record CommitAcceptance(
                             pause.finding().subject().exactId()));
         }
         var consents = new MaskingConsents(rollouts, active, action.laterFleets()::contains);
-        action.pauses().stream().map(FleetAction.Pause::rollout).distinct()
+        action.pauses().stream()
+                .map(FleetAction.Pause::rollout)
+                .distinct()
                 .flatMap(id -> rollouts.find(id).stream())
                 .forEach(each -> consents.passOn(each, by.reference()));
         FailureAcceptance.Result _ =

@@ -1,18 +1,18 @@
 package dev.myriarch.delivery.recovery.plan;
 
-import java.util.Set;
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
-import dev.myriarch.delivery.rollout.check.CheckFinding.Acceptance;
-import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.MaskingConsent;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.check.CheckFinding.Acceptance;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.masking.MaskingChange;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.base.names.ShortRevision;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -99,7 +99,10 @@ public record ActionPlan(
                         label.orElse(""),
                         hashes(commits.loses()),
                         hashes(commits.gains()),
-                        String.join(" ", Stream.concat(lostRequired.stream(), lossIds().stream().sorted()).toList())));
+                        String.join(
+                                " ",
+                                Stream.concat(lostRequired.stream(), lossIds().stream().sorted())
+                                        .toList())));
     }
 
     /** What the action needs a person's consent for, one phrase each. */

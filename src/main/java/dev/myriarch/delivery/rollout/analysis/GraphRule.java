@@ -3,10 +3,8 @@ package dev.myriarch.delivery.rollout.analysis;
 import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Subject;
-import dev.myriarch.delivery.rollout.graph.GraphChange;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
-import dev.myriarch.lib.base.Sha256;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +20,10 @@ final class GraphRule {
 
     /** The graphs do not change after the rollout has completed, so they cause no regression. */
     static List<Symptom> of(RoundInput round, Observation seen) {
-        return round.rules().pausesOnUndeclaredEffect() && !round.isWatch() ? undeclared(seen) : List.of();
-}
+        return round.rules().pausesOnUndeclaredEffect() && !round.isWatch()
+                ? undeclared(seen)
+                : List.of();
+    }
 
     static List<Symptom> undeclared(Observation seen) {
         return Stream.concat(changes(seen), newSources(seen)).toList();
@@ -31,8 +31,16 @@ final class GraphRule {
 
     private static Stream<Symptom> changes(Observation seen) {
         return seen.scope().graph().besidesMasking().stream()
-                .filter(each -> !seen.expectations().allows(each.component(), each.signal(), each.declaration().type()))
-                .map(each -> symptom(seen, subject(each.declaration(), each.kind().text()), each.declaration(), each.text(), seen.target().startedAt()));
+                .filter(each ->
+                        !seen.expectations()
+                                .allows(each.component(), each.signal(), each.declaration().type()))
+                .map(each ->
+                        symptom(
+                                seen,
+                                subject(each.declaration(), each.kind().text()),
+                                each.declaration(),
+                                each.text(),
+                                seen.target().startedAt()));
     }
 
     /** A new receiver raises input and output alike, so no comparison of the two finds it. */

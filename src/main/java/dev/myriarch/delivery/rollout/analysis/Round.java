@@ -38,7 +38,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 
 /**
  * One round of the analysis: judges the changed agents page by page, and sums up. Confined to it.
@@ -57,7 +56,7 @@ final class Round {
     private final List<AnalyzedTarget> changed;
     private final Set<AgentId> ahead;
     private final Map<Configs, Expectations> expectations;
-    
+
     private final int firstWave;
     private final Tally tally = new Tally();
     private final Recovery recovery;
@@ -155,7 +154,7 @@ final class Round {
         settled.addTo(tally);
 
         List<CheckFinding> found = new ArrayList<>(failures);
-        
+
         found.addAll(tally.raised(recovery.openFamilies()));
         found.addAll(senders.findings());
         tally.noisy().deviating().forEach(each -> addFindingOfSum(each, found));

@@ -49,7 +49,9 @@ final class AnalysisBodies {
             return Optional.empty();
         }
         List<CheckFinding> findings =
-                Stream.concat(checks.stream().flatMap(each -> each.check().findings().stream()), rollout.notes().masking().onlyAccepted().findings().stream())
+                Stream.concat(
+                                checks.stream().flatMap(each -> each.check().findings().stream()),
+                                rollout.notes().masking().onlyAccepted().findings().stream())
                         .map(each -> each.shownTo(seesFleet))
                         .sorted(CheckFinding.ORDER)
                         .toList();

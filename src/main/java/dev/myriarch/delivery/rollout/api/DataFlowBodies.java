@@ -166,7 +166,8 @@ final class DataFlowBodies {
         // A finding names only the first wave that has it, so it counts for the later ones too.
         int index = rollout.waves().indexOf(wave);
         Optional<CheckFinding> open =
-                DataFlowNotes.measured(rollout).stream().filter(CheckFinding::pauses)
+                DataFlowNotes.measured(rollout).stream()
+                        .filter(CheckFinding::pauses)
                         .filter(each ->
                                 each.extent().wave() == index
                                         || (each.extent().wave() < index && passed + unproven > 0))

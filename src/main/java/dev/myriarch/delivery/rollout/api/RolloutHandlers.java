@@ -1,8 +1,8 @@
 package dev.myriarch.delivery.rollout.api;
 
-import dev.myriarch.delivery.rollout.MaskingConsents;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
+import dev.myriarch.delivery.rollout.MaskingConsents;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -263,11 +263,17 @@ public final class RolloutHandlers {
         return act(request, requested, precondition);
     }
 
-    private ApiResponse act(ApiRequest request, Requested requested, ActionPrecondition precondition) {
+    private ApiResponse act(
+            ApiRequest request, Requested requested, ActionPrecondition precondition) {
         Rollout after = actor.act(id(request), requested, precondition);
-        if (requested.action() == OperatorAction.ACCEPT_FINDING || (requested.action() == OperatorAction.RESUME && requested.allowUnmasked())) {
+        if (requested.action() == OperatorAction.ACCEPT_FINDING
+                || (requested.action() == OperatorAction.RESUME && requested.allowUnmasked())) {
             FleetScope scope = request.required(Principal.class).fleets();
-            commits.active().get().ifPresent(active -> new MaskingConsents(rollouts, active, scope::changes).passOn(after, requested.by()));
+            commits.active()
+                    .get()
+                    .ifPresent(active ->
+                            new MaskingConsents(rollouts, active, scope::changes)
+                                    .passOn(after, requested.by()));
         }
         return rollout(after.id(), request);
     }

@@ -54,7 +54,7 @@ public final class ConfigPlans {
     private final FleetGoals goals;
     private final InstantSource clock;
     private final BoundedCycle<String> cycle;
-private final LiveMaskingReviews reviews;
+    private final LiveMaskingReviews reviews;
     private final CatchUpWaits catchUpWaits = new CatchUpWaits();
 
     /** By fleet, the revision in which the last plan found a stopped change. */
@@ -66,7 +66,7 @@ private final LiveMaskingReviews reviews;
         this.stores = planning.stores();
         this.goals = planning.goals();
         this.clock = clock;
-this.reviews = new LiveMaskingReviews(planning, clock);
+        this.reviews = new LiveMaskingReviews(planning, clock);
         this.cycle = new BoundedCycle<>("planning of configuration rollouts", clock);
     }
 
@@ -79,7 +79,7 @@ this.reviews = new LiveMaskingReviews(planning, clock);
             return;
         }
         reviews.run(current.get());
-Set<String> fleets = fleetsToPlan(current.get());
+        Set<String> fleets = fleetsToPlan(current.get());
         catchUpWaits.retain(fleets);
         withheld.keySet().retainAll(fleets);
         HoldGuard holds = planning.holds(current.get());

@@ -30,7 +30,8 @@ final class LiveMaskingReviews {
         if (last.equals(Optional.of(active))) {
             return;
         }
-        Collection<RolloutId> live = planning.stores().rollouts().liveByFleet(RolloutKind.CONFIG).values();
+        Collection<RolloutId> live =
+                planning.stores().rollouts().liveByFleet(RolloutKind.CONFIG).values();
         reviewed.retainAll(live);
         for (RolloutId id : live) {
             review(active, id);
@@ -42,9 +43,13 @@ final class LiveMaskingReviews {
     private void review(Snapshot active, RolloutId id) {
         for (int attempt = 0; attempt < RolloutRunner.ATTEMPTS; attempt++) {
             boolean isDone =
-                    planning.stores().rollouts().find(id)
+                    planning.stores()
+                            .rollouts()
+                            .find(id)
                             .filter(this::isDue)
-                            .flatMap(new MaskingReview(planning.stores(), active, clock.instant())::again)
+                            .flatMap(
+                                    new MaskingReview(planning.stores(), active, clock.instant())
+                                            ::again)
                             .map(decision -> planning.write(decision, RolloutRunner.GITOPS))
                             .orElse(true);
             if (isDone) {

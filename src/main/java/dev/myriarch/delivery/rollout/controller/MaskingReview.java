@@ -1,13 +1,11 @@
 package dev.myriarch.delivery.rollout.controller;
 
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.delivery.rollout.MaskingConsent;
 import dev.myriarch.delivery.rollout.MaskingNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutEvent;
 import dev.myriarch.delivery.rollout.RolloutId;
-import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore.LatestTarget;
@@ -28,6 +26,7 @@ import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.gitops.model.Declaration;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.masking.MaskingChange;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
@@ -57,14 +56,21 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
         return view.live()
                 .map(RolloutView::rollout)
                 .map(live ->
-                        apply(view, plan, live,
+                        apply(
+                                view,
+                                plan,
+                                live,
                                 writes(plan, live)
-                                        .flatMap(each -> each instanceof RolloutChange.AddTargets(var late) ? late.stream() : Stream.empty())
+                                        .flatMap(each ->
+                                                each instanceof RolloutChange.AddTargets(var late)
+                                                        ? late.stream()
+                                                        : Stream.empty())
                                         .toList()))
                 .orElse(plan);
     }
 
-    private Decision apply(FleetView view, Decision plan, Rollout rollout, List<RolloutTarget> targets) {
+    private Decision apply(
+            FleetView view, Decision plan, Rollout rollout, List<RolloutTarget> targets) {
         List<MaskingRules.Target> losing = losing(rollout, targets, inherited(view));
         if (losing.isEmpty()) {
             return plan;
@@ -75,18 +81,34 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
         for (Change change : plan.changes()) {
             switch (change) {
                 case Change.Create create ->
-                        changes.add(new Change.Create(rollout.with(rollout.notes().with(notes)), create.targets()));
-                case Change.OfRollout(var id, var readAt, var writes) when id.equals(rollout.id()) ->
-                        changes.add(new Change.OfRollout(id, readAt, writes.stream().map(each -> with(each, notes)).toList()));
+                        changes.add(
+                                new Change.Create(
+                                        rollout.with(rollout.notes().with(notes)),
+                                        create.targets()));
+                case Change.OfRollout(var id, var readAt, var writes)
+                        when id.equals(rollout.id()) ->
+                        changes.add(
+                                new Change.OfRollout(
+                                        id,
+                                        readAt,
+                                        writes.stream().map(each -> with(each, notes)).toList()));
                 // An undo offers its configuration to offline targets at once.
-                case Change.OfferConfig offer when !notes.open().isEmpty() && losing.stream().anyMatch(each -> each.target().agent().equals(offer.agent())) -> {}
+                case Change.OfferConfig offer
+                        when !notes.open().isEmpty()
+                                && losing.stream()
+                                        .anyMatch(each ->
+                                                each.target().agent().equals(offer.agent())) -> {}
                 default -> changes.add(change);
             }
         }
         record(changes, rollout, accepted(before, notes));
         List<Effect> effects = new ArrayList<>(plan.effects());
         if (notes.open().size() > before.open().size() && isPausedOtherwise(plan, rollout)) {
-            effects.add(new Effect.Notify(rollout.id(), "rollout.paused", FindingTexts.inWave(rollout, notes.open())));
+            effects.add(
+                    new Effect.Notify(
+                            rollout.id(),
+                            "rollout.paused",
+                            FindingTexts.inWave(rollout, notes.open())));
         }
         return new Decision(changes, effects, plan.wakeAt(), plan.reason());
     }
@@ -97,8 +119,12 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
      */
     Optional<Decision> again(Rollout rollout) {
         MaskingNotes before = rollout.notes().masking();
-        List<MaskingRules.Target> losing = losing(rollout, stores.rollouts().targets(rollout.id()), _ -> Map.of());
-        MaskingNotes notes = losing.isEmpty() ? before.onlyAccepted() : rules(rollout).add(before.onlyAccepted(), losing);
+        List<MaskingRules.Target> losing =
+                losing(rollout, stores.rollouts().targets(rollout.id()), _ -> Map.of());
+        MaskingNotes notes =
+                losing.isEmpty()
+                        ? before.onlyAccepted()
+                        : rules(rollout).add(before.onlyAccepted(), losing);
         if (subjects(notes.open()).equals(subjects(before.open()))) {
             return Optional.empty();
         }
@@ -109,21 +135,34 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
                 new Change.OfRollout(
                         rollout.id(),
                         state.updatedAt(),
-                        List.of(new RolloutChange.SetProgress(state.status(), state.currentWave(), Optional.of(now), rollout.notes().with(notes)))));
+                        List.of(
+                                new RolloutChange.SetProgress(
+                                        state.status(),
+                                        state.currentWave(),
+                                        Optional.of(now),
+                                        rollout.notes().with(notes)))));
         record(changes, rollout, accepted(before, notes));
         return Optional.of(new Decision(changes, List.of(), Optional.of(now), ""));
     }
 
     /** Of the targets that can still start. */
-    private List<MaskingRules.Target> losing(Rollout rollout, List<RolloutTarget> targets, Function<RolloutTarget, Map<String, Acceptance>> inherited) {
+    private List<MaskingRules.Target> losing(
+            Rollout rollout,
+            List<RolloutTarget> targets,
+            Function<RolloutTarget, Map<String, Acceptance>> inherited) {
         List<MaskingRules.Target> losing = new ArrayList<>();
         for (RolloutTarget target : targets) {
             TargetStatus status = target.state().status();
             RolloutTarget.Refs refs = target.refs();
-            if (rollout.keepsConfiguration() || refs.from().isEmpty() || refs.to().isEmpty() || status == TargetStatus.SUCCEEDED || status.isRunning()) {
+            if (rollout.keepsConfiguration()
+                    || refs.from().isEmpty()
+                    || refs.to().isEmpty()
+                    || status == TargetStatus.SUCCEEDED
+                    || status.isRunning()) {
                 continue;
             }
-            List<MaskingChange> losses = stores.masking().losses(new ConfigHash(refs.from()), new ConfigHash(refs.to()));
+            List<MaskingChange> losses =
+                    stores.masking().losses(new ConfigHash(refs.from()), new ConfigHash(refs.to()));
             if (!losses.isEmpty()) {
                 losing.add(new MaskingRules.Target(target, losses, inherited.apply(target)));
             }
@@ -135,17 +174,28 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
     private Function<RolloutTarget, Map<String, Acceptance>> inherited(FleetView view) {
         Optional<RolloutId> replaced = view.live().map(each -> each.rollout().id());
         Map<AgentId, LatestTarget> latest = new HashMap<>();
-        view.candidates().forEach(each -> each.latest().ifPresent(one -> latest.put(each.agent().id(), one)));
+        view.candidates()
+                .forEach(
+                        each -> each.latest().ifPresent(one -> latest.put(each.agent().id(), one)));
         Map<RolloutId, Map<String, Acceptance>> consents = new HashMap<>();
         return target ->
                 Optional.ofNullable(latest.get(target.agent()))
                         .filter(each -> each.target().refs().from().equals(target.refs().from()))
-                        .filter(each -> each.target().state().status() != TargetStatus.SUCCEEDED || each.status().isLive())
-                        .filter(each -> each.status() == RolloutStatus.COMPLETED || replaced.equals(Optional.of(each.rollout())))
+                        .filter(each ->
+                                each.target().state().status() != TargetStatus.SUCCEEDED
+                                        || each.status().isLive())
+                        .filter(each ->
+                                each.status() == RolloutStatus.COMPLETED
+                                        || replaced.equals(Optional.of(each.rollout())))
                         .map(each ->
                                 consents.computeIfAbsent(
                                         each.rollout(),
-                                        id -> stores.rollouts().find(id).map(one -> one.notes().masking().consents()).orElse(Map.of())))
+                                        id ->
+                                                stores.rollouts()
+                                                        .find(id)
+                                                        .map(one ->
+                                                                one.notes().masking().consents())
+                                                        .orElse(Map.of())))
                         .orElse(Map.of());
     }
 
@@ -154,14 +204,18 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
         boolean isChange = rollout.purpose() == RolloutPurpose.CHANGE;
         Map<String, Acceptance> consents = new HashMap<>();
         // Hosts that move in after the fleet has completed the revision were not in any plan.
-        if (!isChange || own.good().filter(each -> each.revision().equals(rollout.change().to())).isEmpty()) {
+        if (!isChange
+                || own.good()
+                        .filter(each -> each.revision().equals(rollout.change().to()))
+                        .isEmpty()) {
             List<MaskingConsent> given = stores.rollouts().consents(own.fleet(), now);
             Set<String> commits = given.isEmpty() ? Set.of() : stores.rollouts().commits(rollout);
             given.stream()
                     .filter(each -> each.appliesTo(rollout, commits))
                     .forEach(each -> each.ids().forEach(id -> consents.put(id, each.by())));
         }
-        return new MaskingRules(isChange ? Optional.of(newDeclarations(own)) : Optional.empty(), consents, now);
+        return new MaskingRules(
+                isChange ? Optional.of(newDeclarations(own)) : Optional.empty(), consents, now);
     }
 
     /** None if the files of the last good revision are gone: any of them may be old. */
@@ -186,23 +240,37 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
 
     private Optional<List<Declaration>> declaredIn(String revision, String fleet) {
         AssignmentHistory history = stores.revisions().before(active);
-        return history.source(revision, fleet).map(each -> each.revision().declarations(each.fleet().name()));
+        return history.source(revision, fleet)
+                .map(each -> each.revision().declarations(each.fleet().name()));
     }
 
     /** The files of the rollout's revision lack a later declaration, which must not count twice. */
     private void keepDeclarations(Rollout rollout) {
-        List<Declaration> followed = followed(stores.revisions().of(active, rollout.change().fleet()));
-        RolloutDeclarations stored = stores.rollouts().declarations(rollout.id()).orElse(new RolloutDeclarations(List.of(), List.of()));
+        List<Declaration> followed =
+                followed(stores.revisions().of(active, rollout.change().fleet()));
+        RolloutDeclarations stored =
+                stores.rollouts()
+                        .declarations(rollout.id())
+                        .orElse(new RolloutDeclarations(List.of(), List.of()));
         List<Declaration> added = Declaration.without(followed, stored.all());
         if (!added.isEmpty()
-                && !stores.rollouts().replaceDeclarations(rollout.id(), stored, new RolloutDeclarations(Stream.concat(stored.all().stream(), added.stream()).toList(), stored.holding()))) {
+                && !stores.rollouts()
+                        .replaceDeclarations(
+                                rollout.id(),
+                                stored,
+                                new RolloutDeclarations(
+                                        Stream.concat(stored.all().stream(), added.stream())
+                                                .toList(),
+                                        stored.holding()))) {
             throw RolloutRunner.lost("the declarations of rollout " + rollout.id());
         }
     }
 
     private static List<CheckFinding> accepted(MaskingNotes before, MaskingNotes after) {
         Set<String> known = subjects(before.onlyAccepted().findings());
-        return after.onlyAccepted().findings().stream().filter(each -> !known.contains(each.subject().exactId())).toList();
+        return after.onlyAccepted().findings().stream()
+                .filter(each -> !known.contains(each.subject().exactId()))
+                .toList();
     }
 
     /** Adds the consents to the timeline, in the plan's write of the rollout if it has one. */
@@ -214,14 +282,26 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
                 accepted.stream()
                         .<RolloutChange>map(each ->
                                 new RolloutChange.AddEvent(
-                                        new RolloutEvent(now, "finding_accepted", "warning", Optional.empty(), Optional.empty(),
+                                        new RolloutEvent(
+                                                now,
+                                                "finding_accepted",
+                                                "warning",
+                                                Optional.empty(),
+                                                Optional.empty(),
                                                 each.acceptance().orElseThrow().by(),
-                                                "accepted as intended: " + FindingTexts.withHosts(each),
+                                                "accepted as intended: "
+                                                        + FindingTexts.withHosts(each),
                                                 Value.emptyMapping())))
                         .toList();
         for (int index = changes.size() - 1; index >= 0; index--) {
-            if (changes.get(index) instanceof Change.OfRollout(var id, var readAt, var writes) && id.equals(rollout.id())) {
-                changes.set(index, new Change.OfRollout(id, readAt, Stream.concat(writes.stream(), events.stream()).toList()));
+            if (changes.get(index) instanceof Change.OfRollout(var id, var readAt, var writes)
+                    && id.equals(rollout.id())) {
+                changes.set(
+                        index,
+                        new Change.OfRollout(
+                                id,
+                                readAt,
+                                Stream.concat(writes.stream(), events.stream()).toList()));
                 return;
             }
         }
@@ -230,19 +310,27 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
 
     /** Then no tick pauses it, and so none sends a notification that names the loss. */
     private static boolean isPausedOtherwise(Decision plan, Rollout rollout) {
-        return (rollout.state().status() == RolloutStatus.PAUSED && rollout.notes().pause().findings().isEmpty())
-                || writes(plan, rollout).anyMatch(each -> each instanceof RolloutChange.SetStatus set && set.next() == RolloutStatus.PAUSED);
+        return (rollout.state().status() == RolloutStatus.PAUSED
+                        && rollout.notes().pause().findings().isEmpty())
+                || writes(plan, rollout)
+                        .anyMatch(each ->
+                                each instanceof RolloutChange.SetStatus set
+                                        && set.next() == RolloutStatus.PAUSED);
     }
 
     private static Stream<RolloutChange> writes(Decision plan, Rollout rollout) {
         return plan.changes().stream()
-                .flatMap(each -> each instanceof Change.OfRollout of && of.rollout().equals(rollout.id()) ? of.changes().stream() : Stream.empty());
+                .flatMap(each ->
+                        each instanceof Change.OfRollout of && of.rollout().equals(rollout.id())
+                                ? of.changes().stream()
+                                : Stream.empty());
     }
 
     /** Every plan that adds targets to a live rollout also sets its progress. */
     private static RolloutChange with(RolloutChange write, MaskingNotes notes) {
         return write instanceof RolloutChange.SetProgress set
-                ? new RolloutChange.SetProgress(set.expected(), set.currentWave(), set.wakeAt(), set.notes().with(notes))
+                ? new RolloutChange.SetProgress(
+                        set.expected(), set.currentWave(), set.wakeAt(), set.notes().with(notes))
                 : write;
     }
 

@@ -26,7 +26,8 @@ record MovedTargets(MovedAgents moved, Snapshot active, FleetView view) {
     private Change flag(Change change) {
         return switch (change) {
             case Change.Create(var rollout, var targets) when needsFlag(rollout, targets) ->
-                    new Change.Create(rollout.with(rollout.notes().with(RolloutFlag.MOVED_AGENTS)), targets);
+                    new Change.Create(
+                            rollout.with(rollout.notes().with(RolloutFlag.MOVED_AGENTS)), targets);
             case Change.OfRollout(var id, var readAt, var steps)
                     when steps.stream().anyMatch(this::addsMovedAgents) ->
                     new Change.OfRollout(
@@ -73,6 +74,4 @@ record MovedTargets(MovedAgents moved, Snapshot active, FleetView view) {
                         set.notes().with(RolloutFlag.MOVED_AGENTS))
                 : step;
     }
-
-    
 }

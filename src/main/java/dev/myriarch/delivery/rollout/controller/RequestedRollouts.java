@@ -114,8 +114,19 @@ public final class RequestedRollouts {
     private Decision plan(
             RolloutId id, Scope scope, FleetView.Goal goal, Optional<RolloutView> live) {
         String fleet = scope.fleet().name();
-        var view = new FleetView(fleet, RolloutKind.CONFIG, Optional.of(goal), views.candidates(fleet, goal.policy(), scope.agents()), live, Optional.empty(), id);
+        var view =
+                new FleetView(
+                        fleet,
+                        RolloutKind.CONFIG,
+                        Optional.of(goal),
+                        views.candidates(fleet, goal.policy(), scope.agents()),
+                        live,
+                        Optional.empty(),
+                        id);
         return new MaskingReview(planning.stores(), scope.active(), clock.instant())
-                .apply(view, planning.withCanaries(view, each -> RolloutPlanner.planRequested(each, clock.instant())));
+                .apply(
+                        view,
+                        planning.withCanaries(
+                                view, each -> RolloutPlanner.planRequested(each, clock.instant())));
     }
 }

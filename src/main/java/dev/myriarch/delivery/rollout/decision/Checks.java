@@ -38,7 +38,12 @@ public final class Checks {
         List<Named> checks = new ArrayList<>();
         List<CheckFinding> unmasked = rollout.notes().masking().open();
         if (!unmasked.isEmpty()) {
-            checks.add(new Named("masking", "masking", Optional.empty(), Check.of(CheckResult.FAILED, unmasked)));
+            checks.add(
+                    new Named(
+                            "masking",
+                            "masking",
+                            Optional.empty(),
+                            Check.of(CheckResult.FAILED, unmasked)));
         }
         if (RolloutView.checksDataFlow(rollout, policy)) {
             checks.add(new Named(Analysis.NAME, "data_flow", Optional.empty(), dataFlow(rollout)));

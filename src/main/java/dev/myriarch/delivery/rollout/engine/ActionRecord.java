@@ -42,7 +42,9 @@ public final class ActionRecord {
             }
         }
         if (request.action() == OperatorAction.ACCEPT_VOLUME_DROP
-                || request.action() == OperatorAction.ACCEPT_FINDING || (request.action() == OperatorAction.RESUME && !before.notes().masking().open().isEmpty())) {
+                || request.action() == OperatorAction.ACCEPT_FINDING
+                || (request.action() == OperatorAction.RESUME
+                        && !before.notes().masking().open().isEmpty())) {
             List<CheckFinding> accepted =
                     AnalysisSteps.acceptedBy(before, request.action(), request.finding());
             details.put(

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.engine;
 
-import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.OperatorOverride;
@@ -11,6 +10,7 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.decision.BacklogRules;
 import dev.myriarch.delivery.rollout.decision.ConfigGate;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
@@ -48,7 +48,11 @@ public final class ActionRules {
     /** Every action in a stable order, for this person. The view needs no targets. */
     public static List<Allowed> actions(RolloutView view, Person person) {
         return Arrays.stream(OperatorAction.values())
-                .filter(action -> !ACCEPTING.contains(action) || view.checksDataFlow() || (action == OperatorAction.ACCEPT_FINDING && !view.rollout().notes().masking().losses().isEmpty()))
+                .filter(action ->
+                        !ACCEPTING.contains(action)
+                                || view.checksDataFlow()
+                                || (action == OperatorAction.ACCEPT_FINDING
+                                        && !view.rollout().notes().masking().losses().isEmpty()))
                 .filter(action ->
                         action != OperatorAction.OVERRIDE_BACKLOG
                                 || BacklogRules.appliesTo(view.rollout()))
@@ -97,7 +101,9 @@ public final class ActionRules {
     /** The same with what the operator says. */
     public static Optional<String> refusal(RolloutView view, EngineEvent.Requested request) {
         boolean consents = request.action() == OperatorAction.RESUME && request.allowUnmasked();
-        return (consents ? resume(view, view.rollout().state().status(), true) : refusal(view, request.action(), request.person()))
+        return (consents
+                        ? resume(view, view.rollout().state().status(), true)
+                        : refusal(view, request.action(), request.person()))
                 .or(() ->
                         request.action() == OperatorAction.ACCEPT_FINDING
                                 ? accept(view.rollout(), request.action(), request.finding())
@@ -158,12 +164,17 @@ public final class ActionRules {
                 : Optional.empty();
     }
 
-    private static Optional<String> resume(RolloutView view, RolloutStatus status, boolean allowUnmasked) {
+    private static Optional<String> resume(
+            RolloutView view, RolloutStatus status, boolean allowUnmasked) {
         if (status != RolloutStatus.PAUSED) {
             return Optional.of("only a paused rollout can be resumed; " + is(status));
         }
-        List<CheckFinding> allowed = allowUnmasked ? view.rollout().notes().masking().open() : List.of();
-        return Optional.of(DataFlowNotes.pausing(view.rollout()).stream().filter(each -> !allowed.contains(each)).toList())
+        List<CheckFinding> allowed =
+                allowUnmasked ? view.rollout().notes().masking().open() : List.of();
+        return Optional.of(
+                        DataFlowNotes.pausing(view.rollout()).stream()
+                                .filter(each -> !allowed.contains(each))
+                                .toList())
                 .filter(open -> !open.isEmpty())
                 .map(open ->
                         "the rollout cannot resume while a finding is open: "

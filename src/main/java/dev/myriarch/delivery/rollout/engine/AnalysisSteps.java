@@ -448,7 +448,9 @@ final class AnalysisSteps {
     }
 
     private static List<CheckFinding> pausing(RolloutDraft draft) {
-        return Stream.concat(draft.notes().masking().findings().stream(), draft.checks().flatMap(each -> each.findings().stream()))
+        return Stream.concat(
+                        draft.notes().masking().findings().stream(),
+                        draft.checks().flatMap(each -> each.findings().stream()))
                 .filter(CheckFinding::pauses)
                 .toList();
     }
@@ -492,13 +494,17 @@ final class AnalysisSteps {
         Set<Subject> subjects =
                 accepted.stream().map(CheckFinding::subject).collect(Collectors.toSet());
         List<CheckFinding> next =
-                DataFlowNotes.measured(rollout).stream().filter(each -> each.isOpen() || !subjects.contains(each.subject()))
+                DataFlowNotes.measured(rollout).stream()
+                        .filter(each -> each.isOpen() || !subjects.contains(each.subject()))
                         .flatMap(each ->
                                 accepted.contains(each) ? accepted(each, by) : Stream.of(each))
                         .toList();
         draft.note(notes -> notes.with(notes.masking().accepting(accepted, by)));
         if (draft.analysis().isPresent() || !next.isEmpty()) {
-            draft.setAnalysis(draft.analysis().orElseGet(() -> Analysis.begin(now, next)).restarted(next, now));
+            draft.setAnalysis(
+                    draft.analysis()
+                            .orElseGet(() -> Analysis.begin(now, next))
+                            .restarted(next, now));
         }
         String text = "accepted as intended: " + FindingTexts.list(accepted);
         draft.event(

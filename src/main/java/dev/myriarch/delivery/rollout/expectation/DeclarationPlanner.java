@@ -38,6 +38,7 @@ public final class DeclarationPlanner {
 
     private final Map<String, List<Drop>> drops = new HashMap<>();
     private final Set<Subject> declared = new HashSet<>();
+    private final Set<DeclaredEffect> maskingLosses = new HashSet<>();
     private final List<Declaration> matched = new ArrayList<>();
     private final Map<Declaration, String> mismatches = new LinkedHashMap<>();
 
@@ -48,23 +49,37 @@ public final class DeclarationPlanner {
     public void add(String fleet, RenderedRevision before, RenderedRevision after) {
         ConfigChange change = ConfigChange.between(before, after);
         if (change.isReadable()) {
-            add(
-                    fleet,
-                    change,
-                    ExpectationRules.of(
-                            change, after.declarations(), List.of(() -> before), List.of(), false),
-                    () -> Undo.NONE);
+            add(fleet, change, expected(change, before, after), () -> Undo.NONE);
         }
+    }
+
+    /** The same for a fleet whose rollouts check only masking. */
+    public void addMasking(String fleet, RenderedRevision before, RenderedRevision after) {
+        ConfigChange change = ConfigChange.between(before, after);
+        if (change.isReadable()) {
+            addMasking(fleet, change, expected(change, before, after));
+        }
+    }
+
+    private static Expectations expected(
+            ConfigChange change, RenderedRevision before, RenderedRevision after) {
+        return ExpectationRules.of(
+                change, after.declarations(), List.of(() -> before), List.of(), false);
     }
 
     /** A loss of masking needs a declaration in every fleet, and also in an undo. */
     public void addMasking(String fleet, ConfigChange change, Expectations expected) {
-        for (DeclaredEffect loss : GraphDiff.of(change.before().topology(), change.after().topology()).maskingLosses()) {
+        for (DeclaredEffect loss :
+                GraphDiff.of(change.before().topology(), change.after().topology())
+                        .maskingLosses()) {
             if (!expected.isDeclared(loss.component(), loss.signal(), loss.type())) {
                 require(fleet, loss);
+                maskingLosses.add(loss);
             }
             Stream.concat(expected.required().stream(), expected.possible().stream())
-                    .filter(each -> Expectations.covers(each.effect(), loss.component(), loss.signal(), loss.type()))
+                    .filter(each ->
+                            Expectations.covers(
+                                    each.effect(), loss.component(), loss.signal(), loss.type()))
                     .forEach(matched::add);
         }
     }
@@ -74,7 +89,7 @@ public final class DeclarationPlanner {
      */
     public void add(String fleet, ConfigChange change, Expectations expected, Supplier<Undo> undo) {
         addMasking(fleet, change, expected);
-List<DeclaredEffect> shown = shown(change);
+        List<DeclaredEffect> shown = shown(change);
         shown.stream()
                 .filter(each -> !expected.allows(each.component(), each.signal(), each.type()))
                 .filter(each -> !undo.get().explains(each.component()))
@@ -174,6 +189,17 @@ List<DeclaredEffect> shown = shown(change);
     /** What the change drops from the fleet's samples, for the reviewer. */
     public void addDrops(String fleet, List<Drop> sampled) {
         drops.put(fleet, List.copyOf(sampled));
+    }
+
+    /**
+     * For a tool that writes declarations unasked, because that of a loss is a person's consent.
+     *
+     * @return whether any masking is lost or altered
+     */
+    public boolean omitMaskingLosses() {
+        effects.values().forEach(each -> each.removeAll(maskingLosses));
+        effects.values().removeIf(Set::isEmpty);
+        return !maskingLosses.isEmpty();
     }
 
     /** Declares the new receivers so far as possibly idle. */

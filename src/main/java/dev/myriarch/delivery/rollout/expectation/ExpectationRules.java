@@ -49,8 +49,7 @@ public final class ExpectationRules {
             return new Expectations(List.of(), touched(change, open), List.of(), isRevert);
         }
         List<Declaration> ran = older.getFirst().get().declarations();
-        Optional<RenderedRevision> restored =
-                restored(change, older, isRevert);
+        Optional<RenderedRevision> restored = restored(change, older, isRevert);
 
         // An undo brings back the declarations that the change had deleted or edited.
         List<Declaration> added = Declaration.without(declared, ran);

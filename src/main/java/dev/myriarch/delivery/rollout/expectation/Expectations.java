@@ -156,7 +156,7 @@ public record Expectations(
     /** Whether an effect other than a factor may happen without a finding. */
     public boolean allows(
             ComponentRef component, Optional<FlowSignal> signal, DeclaredEffect.Type type) {
-        
+
         // A source that vanishes is a finding under the wide limits too.
         return (isLenient && type != DeclaredEffect.Type.REMOVED)
                 || effects(undone).anyMatch(each -> each.isAbout(component, signal))
@@ -164,14 +164,24 @@ public record Expectations(
     }
 
     /** As {@link #allows}, without what an undo or a catch-up excuses. */
-    boolean isDeclared(ComponentRef component, Optional<FlowSignal> signal, DeclaredEffect.Type type) {
-        return Stream.concat(effects(required), effects(possible)).anyMatch(each -> covers(each, component, signal, type));
+    boolean isDeclared(
+            ComponentRef component, Optional<FlowSignal> signal, DeclaredEffect.Type type) {
+        return Stream.concat(effects(required), effects(possible))
+                .anyMatch(each -> covers(each, component, signal, type));
     }
 
     /** Whether a declaration allows an effect other than a factor. */
-    public static boolean covers(DeclaredEffect declared, ComponentRef component, Optional<FlowSignal> signal, DeclaredEffect.Type type) {
-        boolean followsFromRemoval = type == DeclaredEffect.Type.LEAVES_PATH || type == DeclaredEffect.Type.CLOSED_ADDRESS;
-        return declared.isAbout(component, signal) && (declared.type() == type || (followsFromRemoval && declared.type() == DeclaredEffect.Type.REMOVED));
+    public static boolean covers(
+            DeclaredEffect declared,
+            ComponentRef component,
+            Optional<FlowSignal> signal,
+            DeclaredEffect.Type type) {
+        boolean followsFromRemoval =
+                type == DeclaredEffect.Type.LEAVES_PATH
+                        || type == DeclaredEffect.Type.CLOSED_ADDRESS;
+        return declared.isAbout(component, signal)
+                && (declared.type() == type
+                        || (followsFromRemoval && declared.type() == DeclaredEffect.Type.REMOVED));
     }
 
     /**

@@ -142,8 +142,7 @@ public final class UndoRule {
                         .flatMap(UndoRule::changes)
                         .anyMatch(each ->
                                 each.gained().equals(lost)
-                                        && each.inverse().gained().equals(gained))
-                ;
+                                        && each.inverse().gained().equals(gained));
     }
 
     /** What each revision changed since the last good one before it. */

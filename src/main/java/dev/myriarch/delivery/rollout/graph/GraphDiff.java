@@ -6,20 +6,15 @@ import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
-import dev.myriarch.fleet.masking.MaskingChange;
 import dev.myriarch.fleet.masking.MaskingDiff;
 import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What the configurations before and after a change show about it. Immutable.
@@ -82,7 +77,11 @@ public record GraphDiff(
      */
     public List<DeclaredEffect> maskingLosses() {
         return masking.losses().stream()
-                .map(each -> DeclaredEffect.of(each.processor(), Optional.of(each.signal()), DeclaredEffect.Type.LEAVES_PATH))
+                .map(each ->
+                        DeclaredEffect.of(
+                                each.processor(),
+                                Optional.of(each.signal()),
+                                DeclaredEffect.Type.LEAVES_PATH))
                 .distinct()
                 .toList();
     }

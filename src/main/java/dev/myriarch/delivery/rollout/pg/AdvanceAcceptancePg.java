@@ -5,7 +5,6 @@ import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.check.AnalysisJson;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.marks.AdvanceAcceptance;
-import dev.myriarch.fleet.gitops.pg.CommitHistoryPg;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Database;
@@ -107,7 +106,11 @@ public final class AdvanceAcceptancePg implements AdvanceAcceptance {
         if (stored.isEmpty()) {
             return List.of();
         }
-        List<String> brought = new MaskingConsentsPg(database).commits(rollout).stream().map(commit -> prefix(fleet) + commit + "/").toList();
+        List<String> brought =
+                new MaskingConsentsPg(database)
+                        .commits(rollout).stream()
+                                .map(commit -> prefix(fleet) + commit + "/")
+                                .toList();
         return stored.entrySet().stream()
                 .filter(each -> brought.stream().anyMatch(each.getKey()::startsWith))
                 .map(each ->

@@ -33,18 +33,28 @@ record MaskingConsentsPg(Database database) {
                 Json.write(
                         new Value.Mapping(
                                 Map.of(
-                                        "undo", Value.of(consent.purpose() == RolloutPurpose.REVERT),
+                                        "undo",
+                                                Value.of(
+                                                        consent.purpose() == RolloutPurpose.REVERT),
                                         "revision", Value.of(consent.revision()),
                                         "commits", sorted(consent.commits()),
                                         "ids", sorted(consent.ids()),
                                         "by", Value.of(consent.by().by()),
                                         "at", Value.of(consent.by().at().toString()))));
-        boolean _ = values(consent.by().at()).putIfAbsent(prefix(fleet) + Sha256.hex(json), json.getBytes(StandardCharsets.UTF_8), LIFETIME);
+        boolean _ =
+                values(consent.by().at())
+                        .putIfAbsent(
+                                prefix(fleet) + Sha256.hex(json),
+                                json.getBytes(StandardCharsets.UTF_8),
+                                LIFETIME);
     }
 
     List<MaskingConsent> of(String fleet, Instant now) {
         return values(now).list(prefix(fleet), MAX_PER_FLEET).values().stream()
-                .map(each -> JsonObject.readStored(new String(each, StandardCharsets.UTF_8), "a consent to lost masking"))
+                .map(each ->
+                        JsonObject.readStored(
+                                new String(each, StandardCharsets.UTF_8),
+                                "a consent to lost masking"))
                 .map(each ->
                         new MaskingConsent(
                                 each.flag("undo") ? RolloutPurpose.REVERT : RolloutPurpose.CHANGE,
@@ -58,9 +68,10 @@ record MaskingConsentsPg(Database database) {
     Set<String> commits(Rollout rollout) {
         String from = RolloutPurpose.previousRevision(rollout).orElse("");
         String to = rollout.change().to();
-        return new CommitHistoryPg(database).log(List.of(from, to)).between(rollout.change().fleet(), from, to).stream()
-                .map(FleetCommit::sha)
-                .collect(Collectors.toSet());
+        return new CommitHistoryPg(database)
+                .log(List.of(from, to)).between(rollout.change().fleet(), from, to).stream()
+                        .map(FleetCommit::sha)
+                        .collect(Collectors.toSet());
     }
 
     private KeyValueStorePg values(Instant now) {

@@ -1,9 +1,7 @@
 package dev.myriarch.delivery.rollout.pg;
 
-import java.util.Set;
-import dev.myriarch.delivery.rollout.check.AnalysisJson;
-import dev.myriarch.delivery.rollout.MaskingNotes;
 import dev.myriarch.delivery.rollout.FleetNotes;
+import dev.myriarch.delivery.rollout.MaskingNotes;
 import dev.myriarch.delivery.rollout.NewReference;
 import dev.myriarch.delivery.rollout.OperatorOverride;
 import dev.myriarch.delivery.rollout.PauseNotes;
@@ -17,6 +15,7 @@ import dev.myriarch.delivery.rollout.RolloutNotes;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.StatusCause;
 import dev.myriarch.delivery.rollout.VersionNotes;
+import dev.myriarch.delivery.rollout.check.AnalysisJson;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.JsonObject;
 import java.time.Duration;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -80,7 +80,7 @@ public final class RolloutNotesJson {
         NOTIFIED_BACKLOG_WAVE("backlogNotifiedWave"),
         ACKNOWLEDGED_UNHEALTHY("acknowledgedUnhealthyBefore"),
         EARLIER_COMPLETIONS("earlierCompletions"),
-MASKING("maskingLosses");
+        MASKING("maskingLosses");
 
         final String stored;
 
@@ -168,13 +168,18 @@ MASKING("maskingLosses");
                     plan(),
                     pause(),
                     overrides(),
-                    progress(), masking());
+                    progress(),
+                    masking());
         }
 
         private MaskingNotes masking() {
-            return new MaskingNotes(json.objects(Key.MASKING.stored).stream()
-                    .map(each -> new MaskingNotes.Loss(AnalysisJson.readFinding(each.text("finding")), Set.copyOf(each.texts("ids"))))
-                    .toList());
+            return new MaskingNotes(
+                    json.objects(Key.MASKING.stored).stream()
+                            .map(each ->
+                                    new MaskingNotes.Loss(
+                                            AnalysisJson.readFinding(each.text("finding")),
+                                            Set.copyOf(each.texts("ids"))))
+                            .toList());
         }
 
         private VersionNotes version() {
@@ -301,13 +306,21 @@ MASKING("maskingLosses");
             notes.overrides().forEach(this::override);
             progress(notes.progress());
             if (!notes.masking().losses().isEmpty()) {
-                put(Key.MASKING, new Value.Sequence(notes.masking().losses().stream().map(Writer::loss).toList()));
+                put(
+                        Key.MASKING,
+                        new Value.Sequence(
+                                notes.masking().losses().stream().map(Writer::loss).toList()));
             }
             return entries;
         }
 
         private static Value loss(MaskingNotes.Loss loss) {
-            return new Value.Mapping(Map.of("finding", Value.of(AnalysisJson.writeFinding(loss.finding())), "ids", Value.ofTexts(loss.ids().stream().sorted().toList())));
+            return new Value.Mapping(
+                    Map.of(
+                            "finding",
+                            Value.of(AnalysisJson.writeFinding(loss.finding())),
+                            "ids",
+                            Value.ofTexts(loss.ids().stream().sorted().toList())));
         }
 
         private void authors(RolloutAuthors authors) {

@@ -33,14 +33,16 @@ import java.util.stream.Collectors;
  * @param declared those that the fleet's last good revision lacks; empty if the rollout takes none
  * @param consents by the ID of a loss, what people have consented to in advance
  */
-public record MaskingRules(Optional<List<Declaration>> declared, Map<String, Acceptance> consents, Instant now) {
+public record MaskingRules(
+        Optional<List<Declaration>> declared, Map<String, Acceptance> consents, Instant now) {
     /** A template can give each host a text of its own. */
     private static final int MAX_TEXTS = 20;
 
     /**
      * @param inherited the consents of the rollout that was to bring the host the same loss
      */
-    public record Target(RolloutTarget target, List<MaskingChange> losses, Map<String, Acceptance> inherited) {}
+    public record Target(
+            RolloutTarget target, List<MaskingChange> losses, Map<String, Acceptance> inherited) {}
 
     private record Key(ComponentSignal processor, String text, Optional<Acceptance> consent) {}
 
@@ -51,24 +53,37 @@ public record MaskingRules(Optional<List<Declaration>> declared, Map<String, Acc
         Set<String> accepted = known.consents().keySet();
         Map<Key, Group> groups = new LinkedHashMap<>();
         for (Target target : targets) {
-            byProcessor(target.losses()).forEach((processor, losses) -> {
-                Set<String> ids = new TreeSet<>();
-                losses.forEach(each -> ids.addAll(each.ids()));
-                if (!accepted.containsAll(ids)) {
-                    Optional<Acceptance> consent = consent(processor, ids.stream().filter(each -> !accepted.contains(each)).toList(), target);
-                    var key = new Key(processor, text(losses), consent);
-                    Group group =
-                            groups.computeIfAbsent(
-                                    groups.size() < MAX_TEXTS || groups.containsKey(key) ? key : new Key(processor, furtherLosses(processor), consent),
-                                    _ -> new Group(new TreeSet<>(), new ArrayList<>()));
-                    group.ids().addAll(ids);
-                    group.targets().add(target.target());
-                }
-            });
+            byProcessor(target.losses())
+                    .forEach((processor, losses) -> {
+                        Set<String> ids = new TreeSet<>();
+                        losses.forEach(each -> ids.addAll(each.ids()));
+                        if (!accepted.containsAll(ids)) {
+                            Optional<Acceptance> consent =
+                                    consent(
+                                            processor,
+                                            ids.stream()
+                                                    .filter(each -> !accepted.contains(each))
+                                                    .toList(),
+                                            target);
+                            var key = new Key(processor, text(losses), consent);
+                            Group group =
+                                    groups.computeIfAbsent(
+                                            groups.size() < MAX_TEXTS || groups.containsKey(key)
+                                                    ? key
+                                                    : new Key(
+                                                            processor,
+                                                            furtherLosses(processor),
+                                                            consent),
+                                            _ -> new Group(new TreeSet<>(), new ArrayList<>()));
+                            group.ids().addAll(ids);
+                            group.targets().add(target.target());
+                        }
+                    });
         }
         // An accepted finding covers the whole rollout, so one host's consent must not become one.
         Set<String> open = new HashSet<>();
-        groups.forEach((key, group) -> key.consent().ifPresentOrElse(_ -> {}, () -> open.addAll(group.ids())));
+        groups.forEach((key, group) ->
+                key.consent().ifPresentOrElse(_ -> {}, () -> open.addAll(group.ids())));
         List<Loss> losses = new ArrayList<>(known.losses());
         groups.forEach((key, group) -> {
             if (key.consent().isEmpty() || Collections.disjoint(group.ids(), open)) {
@@ -89,10 +104,14 @@ public record MaskingRules(Optional<List<Declaration>> declared, Map<String, Acc
         losses.add(next);
     }
 
-    private Optional<Acceptance> consent(ComponentSignal processor, List<String> ids, Target target) {
+    private Optional<Acceptance> consent(
+            ComponentSignal processor, List<String> ids, Target target) {
         List<Acceptance> given =
                 ids.stream()
-                        .flatMap(id -> Optional.ofNullable(consents.get(id)).or(() -> Optional.ofNullable(target.inherited().get(id))).stream())
+                        .flatMap(id ->
+                                Optional.ofNullable(consents.get(id))
+                                        .or(() -> Optional.ofNullable(target.inherited().get(id)))
+                                        .stream())
                         .toList();
         return declaration(processor)
                 .map(each -> new Acceptance("Change " + each.change(), now))
@@ -102,7 +121,12 @@ public record MaskingRules(Optional<List<Declaration>> declared, Map<String, Acc
     private Optional<Declaration> declaration(ComponentSignal processor) {
         return declared.stream()
                 .flatMap(List::stream)
-                .filter(each -> Expectations.covers(each.effect(), processor.component(), Optional.of(processor.signal()), DeclaredEffect.Type.LEAVES_PATH))
+                .filter(each ->
+                        Expectations.covers(
+                                each.effect(),
+                                processor.component(),
+                                Optional.of(processor.signal()),
+                                DeclaredEffect.Type.LEAVES_PATH))
                 .findFirst();
     }
 
@@ -117,23 +141,40 @@ public record MaskingRules(Optional<List<Declaration>> declared, Map<String, Acc
                                 Sha256.hex(String.join(" ", group.ids()))),
                         CheckFinding.Severity.PAUSE,
                         key.consent().isEmpty() && declared.isPresent()
-                                ? key.text() + "; " + Expectations.NONE.matchingDeclaration(effect(key.processor()))
+                                ? key.text()
+                                        + "; "
+                                        + Expectations.NONE.matchingDeclaration(
+                                                effect(key.processor()))
                                 : key.text(),
                         new CheckFinding.Extent(
-                                group.targets().stream().mapToInt(RolloutTarget::wave).min().orElseThrow(),
+                                group.targets().stream()
+                                        .mapToInt(RolloutTarget::wave)
+                                        .min()
+                                        .orElseThrow(),
                                 now,
                                 group.targets().size(),
-                                group.targets().stream().map(RolloutTarget::hostName).filter(each -> !each.isEmpty()).toList()));
+                                group.targets().stream()
+                                        .map(RolloutTarget::hostName)
+                                        .filter(each -> !each.isEmpty())
+                                        .toList()));
         return key.consent().map(finding::accepted).orElse(finding);
     }
 
     private static DeclaredEffect effect(ComponentSignal processor) {
-        return DeclaredEffect.of(processor.component(), Optional.of(processor.signal()), DeclaredEffect.Type.LEAVES_PATH);
+        return DeclaredEffect.of(
+                processor.component(),
+                Optional.of(processor.signal()),
+                DeclaredEffect.Type.LEAVES_PATH);
     }
 
-    private static Map<ComponentSignal, List<MaskingChange>> byProcessor(List<MaskingChange> losses) {
+    private static Map<ComponentSignal, List<MaskingChange>> byProcessor(
+            List<MaskingChange> losses) {
         return losses.stream()
-                .collect(Collectors.groupingBy(each -> new ComponentSignal(each.processor(), each.signal()), TreeMap::new, Collectors.toList()));
+                .collect(
+                        Collectors.groupingBy(
+                                each -> new ComponentSignal(each.processor(), each.signal()),
+                                TreeMap::new,
+                                Collectors.toList()));
     }
 
     private static String text(List<MaskingChange> losses) {
@@ -141,6 +182,7 @@ public record MaskingRules(Optional<List<Declaration>> declared, Map<String, Acc
     }
 
     private static String furtherLosses(ComponentSignal processor) {
-        return "%s: the processor %s loses or alters other masking on further hosts, which the diff shows".formatted(processor.signal().text(), processor.component().id());
+        return "%s: the processor %s loses or alters other masking on further hosts, which the diff shows"
+                .formatted(processor.signal().text(), processor.component().id());
     }
 }

@@ -20,8 +20,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two hosts mask, and a commit changes that. By default, the fleet has no self-telemetry. */
 final class MaskingPausePgTest {
-    private static final String FINDING = "pipeline_changed:processor:transform/mask:logs:leaves_path";
-    private static final String WAVES = "waves: [{name: canary, count: 1}, {name: all, percent: 100}]";
+    private static final String FINDING =
+            "pipeline_changed:processor:transform/mask:logs:leaves_path";
+    private static final String WAVES =
+            "waves: [{name: canary, count: 1}, {name: all, percent: 100}]";
     private static final String BOTH = mask("find: [secrets, cards]");
     private static final String CARDS = mask("find: [cards]");
 
@@ -48,11 +50,19 @@ final class MaskingPausePgTest {
     @Test
     void newPathAroundTheMaskPauses() {
         try (ReportingFleet fleet = masked(WAVES, BOTH)) {
-            fleet.edit = config ->
-                    config.replace("exporters: {", "exporters: {otlp_http/vendor: {endpoint: \"https://vendor.test\"}, ")
-                            .replace("pipelines: {", "pipelines: {logs/vendor: {receivers: [otlp], exporters: [otlp_http/vendor]}, ");
+            fleet.edit =
+                    config ->
+                            config.replace(
+                                            "exporters: {",
+                                            "exporters: {otlp_http/vendor: {endpoint: \"https://vendor.test\"}, ")
+                                    .replace(
+                                            "pipelines: {",
+                                            "pipelines: {logs/vendor: {receivers: [otlp], exporters: [otlp_http/vendor]}, ");
 
-            assertPaused(fleet, rollOut(fleet, BOTH), "logs: mask does not find cards, secrets on the new path from otlp to otlp_http/vendor");
+            assertPaused(
+                    fleet,
+                    rollOut(fleet, BOTH),
+                    "logs: mask does not find cards, secrets on the new path from otlp to otlp_http/vendor");
         }
     }
 
@@ -60,7 +70,8 @@ final class MaskingPausePgTest {
     @ValueSource(strings = {"pause", "continue"})
     void oneAcceptanceAlsoAnswersTheCanaryAnalysis(String onUndeclaredEffect) {
         telemetry = ReportingFleet.ON;
-        String policy = WAVES + "\ndataFlow: {onUndeclaredEffect: %s}".formatted(onUndeclaredEffect);
+        String policy =
+                WAVES + "\ndataFlow: {onUndeclaredEffect: %s}".formatted(onUndeclaredEffect);
         try (ReportingFleet fleet = masked(policy, BOTH)) {
             rollOut(fleet, "");
             fleet.runFor(Duration.ofMinutes(4));
@@ -72,7 +83,8 @@ final class MaskingPausePgTest {
                         assertThat(finding.subject().id()).isEqualTo(FINDING);
                         assertThat(finding.extent().agents()).isEqualTo(2);
                         assertThat(finding.text())
-                                .isEqualTo("logs: mask no longer finds cards, secrets; the matching declaration is {processor: transform/mask, signal: logs, effect: leavesPath}");
+                                .isEqualTo(
+                                        "logs: mask no longer finds cards, secrets; the matching declaration is {processor: transform/mask, signal: logs, effect: leavesPath}");
                     });
 
             fleet.act(OperatorAction.ACCEPT_FINDING, FINDING);
@@ -86,7 +98,8 @@ final class MaskingPausePgTest {
             String wider = mask("find: [secrets, cards, emails]");
 
             assertThat(rollOut(fleet, wider).state().status()).isEqualTo(RolloutStatus.COMPLETED);
-            assertThat(rollOut(fleet, wider.replace("@2", "@1")).state().status()).isEqualTo(RolloutStatus.COMPLETED);
+            assertThat(rollOut(fleet, wider.replace("@2", "@1")).state().status())
+                    .isEqualTo(RolloutStatus.COMPLETED);
         }
     }
 
@@ -103,7 +116,9 @@ final class MaskingPausePgTest {
                     .hasMessageContaining("these are open: " + FINDING + ":");
             fleet.act(OperatorAction.ACCEPT_FINDING, losses.getFirst().idAmong(losses));
             fleet.runFor(Duration.ofMinutes(1));
-            assertThat(pausing(fleet)).extracting(CheckFinding::text).containsExactly(losses.getLast().text());
+            assertThat(pausing(fleet))
+                    .extracting(CheckFinding::text)
+                    .containsExactly(losses.getLast().text());
             assertThat(fleet.started()).isEmpty();
 
             // A repeated request must not accept the loss that is left.
@@ -131,7 +146,8 @@ final class MaskingPausePgTest {
             assertThat(pausing(fleet))
                     .singleElement()
                     .satisfies(finding -> {
-                        assertThat(finding.text()).startsWith("logs: mask no longer finds 1 pattern");
+                        assertThat(finding.text())
+                                .startsWith("logs: mask no longer finds 1 pattern");
                         assertThat(finding.extent().agents()).isEqualTo(1);
                     });
         }
@@ -195,7 +211,8 @@ final class MaskingPausePgTest {
         try (ReportingFleet fleet = masked(WAVES, BOTH)) {
             rollOut(fleet, CARDS);
 
-            assertThat(rollOut(fleet, mask("find: [secrets, cards, emails]")).state().status()).isEqualTo(RolloutStatus.COMPLETED);
+            assertThat(rollOut(fleet, mask("find: [secrets, cards, emails]")).state().status())
+                    .isEqualTo(RolloutStatus.COMPLETED);
         }
     }
 
@@ -207,7 +224,8 @@ final class MaskingPausePgTest {
             fleet.commit("other", telemetry);
             fleet.runFor(Duration.ofMinutes(1));
 
-            assertThatThrownBy(() -> fleet.act(OperatorAction.RESUME)).hasMessageContaining("mask no longer finds secrets");
+            assertThatThrownBy(() -> fleet.act(OperatorAction.RESUME))
+                    .hasMessageContaining("mask no longer finds secrets");
             fleet.act(OperatorAction.ACCEPT_FINDING, FINDING);
             fleet.runFor(Duration.ofMinutes(1));
             assertThat(fleet.started()).isEmpty();
@@ -253,7 +271,10 @@ final class MaskingPausePgTest {
     }
 
     private static TestRepository declared(TestRepository all) {
-        return all.object("Change", "c", "fleets: [f]\nexpect: [{processor: transform/mask, effect: leavesPath}]");
+        return all.object(
+                "Change",
+                "c",
+                "fleets: [f]\nexpect: [{processor: transform/mask, effect: leavesPath}]");
     }
 
     private void addShopHost(ReportingFleet fleet, String steps) {
@@ -265,8 +286,15 @@ final class MaskingPausePgTest {
 
     /** Adds a fleet that takes the hosts of this team. */
     private TestRepository withShop(TestRepository all, String steps, String team) {
-        return all.object("Blueprint", "shop", steps(steps) + "config:\n" + ReportingFleet.config("good", "").indent(2))
-                .object("Fleet", "shop", "selector: {matchAttributes: {team: %s}}\npriority: 10\nblueprint: shop\n%s".formatted(team, telemetry));
+        return all.object(
+                        "Blueprint",
+                        "shop",
+                        steps(steps) + "config:\n" + ReportingFleet.config("good", "").indent(2))
+                .object(
+                        "Fleet",
+                        "shop",
+                        "selector: {matchAttributes: {team: %s}}\npriority: 10\nblueprint: shop\n%s"
+                                .formatted(team, telemetry));
     }
 
     private static List<CheckFinding> pausing(ReportingFleet fleet) {
