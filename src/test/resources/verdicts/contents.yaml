@@ -182,6 +182,7 @@ contents-bad:
         service: {pipelines: {logs: {processors: [memory_limiter, transform/mask, resource, batch]}}}
 
   mask-on-wrong-field:
+    expect: [{processor: transform/mask, effect: leavesPath}]
     change:
       config:
         processors:
@@ -190,6 +191,7 @@ contents-bad:
               - replace_pattern(log.attributes["body"], "card=[0-9]+", "card=****")
 
   mask-anchored:
+    expect: [{processor: transform/mask, effect: leavesPath}]
     change:
       config:
         processors:
@@ -241,6 +243,7 @@ contents-good:
               - {type: move, from: attributes.message, to: body}
 
   mask-extended:
+    expect: [{processor: transform/mask, effect: leavesPath}]
     change:
       config:
         processors:
@@ -307,6 +310,7 @@ contents-good:
         service: {pipelines: {logs: {processors: [memory_limiter, transform/mask, resource, batch]}}}
 
   mask-extended-while-service-triples:
+    expect: [{processor: transform/mask, effect: leavesPath}]
     events: [canary+2 scale probes 3]
     change:
       config:

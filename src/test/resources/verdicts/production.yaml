@@ -246,6 +246,7 @@ bad:
     change: {config: {exporters: {otlp_http/apm: {traces_endpoint: "${env:BACKEND}/apm/rejects-20/v1/traces"}}}}
 
   masking-statement-fails:
+    expect: [{processor: transform/mask, effect: leavesPath}]
     shows: transform/mask
     change:
       config:

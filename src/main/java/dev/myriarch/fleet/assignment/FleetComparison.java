@@ -2,7 +2,9 @@ package dev.myriarch.fleet.assignment;
 
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.assignment.SettingDifferences.Difference;
+import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.fleet.blueprint.render.StepSettings;
 import dev.myriarch.fleet.gitops.model.Inventory;
 import dev.myriarch.fleet.gitops.model.ObjectMeta;
 import dev.myriarch.fleet.gitops.model.PromotionOrder;
@@ -161,8 +163,8 @@ public final class FleetComparison {
             } else if (from.hash().equals(to.hash())) {
                 settings.add(Set.of(), Set.of());
             } else if (pairs.add(List.of(from.hash(), to.hash()))) {
-                Value had = StepSettings.tree(from);
-                Value has = StepSettings.tree(to);
+                Value had = tree(from);
+                Value has = tree(to);
                 Set<Difference> own = new HashSet<>();
                 Set<Difference> derived = new HashSet<>();
                 SettingDifferences.compare("", had, has, own);
@@ -192,8 +194,12 @@ public final class FleetComparison {
                 .filter(before::selects)
                 .flatMap(agent -> rendered(after, agent).or(() -> rendered(before, agent)).stream())
                 .filter(each -> seen.add(each.hash()))
-                .map(StepSettings::tree)
+                .map(FleetComparison::tree)
                 .iterator();
+    }
+
+    private static Value tree(RenderResult.Rendered config) {
+        return StepSettings.replace(FleetRenderer.tree(config), ConfigSteps.of(config));
     }
 
     private Optional<RenderResult.Rendered> rendered(FleetSource source, Agent agent) {

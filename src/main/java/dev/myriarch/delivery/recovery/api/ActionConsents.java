@@ -2,8 +2,8 @@ package dev.myriarch.delivery.recovery.api;
 
 import dev.myriarch.delivery.recovery.FleetContext;
 import dev.myriarch.delivery.recovery.plan.ActionPlan;
-import dev.myriarch.delivery.rollout.MaskingConsents;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.controller.MaskingConsents;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;

@@ -2,7 +2,6 @@ package dev.myriarch.delivery.recovery.commit;
 
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.LaterStages;
-import dev.myriarch.delivery.rollout.MaskingConsents;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -10,6 +9,7 @@ import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.controller.MaskingConsents;
 import dev.myriarch.delivery.rollout.controller.OwnCommits;
 import dev.myriarch.delivery.rollout.controller.RolloutCommits;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;

@@ -2,7 +2,6 @@ package dev.myriarch.delivery.rollout.api;
 
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
-import dev.myriarch.delivery.rollout.MaskingConsents;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -19,6 +18,7 @@ import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.Waiting;
 import dev.myriarch.delivery.rollout.controller.EstimateCache;
+import dev.myriarch.delivery.rollout.controller.MaskingConsents;
 import dev.myriarch.delivery.rollout.decision.EngineEvent.Requested;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.RolloutViews;

@@ -162,9 +162,9 @@ public final class ConfigPlans {
                     holds.withHeldCatchUps(
                             new MissedChanges(stores).addTo(bare, current, now), now);
             Decision plan =
-declared.map(found -> planOf(current, found, view, unverified))
- .map(each -> holds.apply(each, live, clock.instant()))
- .map(each -> new MaskingReview(stores, current, now).apply(view, each))
+                    declared.map(found -> planOf(current, found, view, unverified))
+                            .map(each -> holds.apply(each, live, clock.instant()))
+                            .map(each -> new MaskingReview(stores, current, now).apply(view, each))
                             .orElseGet(() -> RolloutPlanner.planDeleted(view, clock.instant()));
             if (inParts(plan).stream()
                     .allMatch(part -> planning.write(part, RolloutRunner.GITOPS))) {

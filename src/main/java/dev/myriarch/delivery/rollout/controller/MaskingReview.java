@@ -20,7 +20,7 @@ import dev.myriarch.delivery.rollout.decision.FindingTexts;
 import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.expectation.RolloutDeclarations;
-import dev.myriarch.delivery.rollout.plan.MaskingRules;
+import dev.myriarch.delivery.rollout.plan.MaskingFindings;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.gitops.model.Declaration;
@@ -71,7 +71,7 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
 
     private Decision apply(
             FleetView view, Decision plan, Rollout rollout, List<RolloutTarget> targets) {
-        List<MaskingRules.Target> losing = losing(rollout, targets, inherited(view));
+        List<MaskingFindings.Target> losing = losing(rollout, targets, inherited(view));
         if (losing.isEmpty()) {
             return plan;
         }
@@ -119,7 +119,7 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
      */
     Optional<Decision> again(Rollout rollout) {
         MaskingNotes before = rollout.notes().masking();
-        List<MaskingRules.Target> losing =
+        List<MaskingFindings.Target> losing =
                 losing(rollout, stores.rollouts().targets(rollout.id()), _ -> Map.of());
         MaskingNotes notes =
                 losing.isEmpty()
@@ -146,11 +146,11 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
     }
 
     /** Of the targets that can still start. */
-    private List<MaskingRules.Target> losing(
+    private List<MaskingFindings.Target> losing(
             Rollout rollout,
             List<RolloutTarget> targets,
             Function<RolloutTarget, Map<String, Acceptance>> inherited) {
-        List<MaskingRules.Target> losing = new ArrayList<>();
+        List<MaskingFindings.Target> losing = new ArrayList<>();
         for (RolloutTarget target : targets) {
             TargetStatus status = target.state().status();
             RolloutTarget.Refs refs = target.refs();
@@ -164,7 +164,7 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
             List<MaskingChange> losses =
                     stores.masking().losses(new ConfigHash(refs.from()), new ConfigHash(refs.to()));
             if (!losses.isEmpty()) {
-                losing.add(new MaskingRules.Target(target, losses, inherited.apply(target)));
+                losing.add(new MaskingFindings.Target(target, losses, inherited.apply(target)));
             }
         }
         return losing;
@@ -199,7 +199,7 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
                         .orElse(Map.of());
     }
 
-    private MaskingRules rules(Rollout rollout) {
+    private MaskingFindings rules(Rollout rollout) {
         FleetRevisions own = stores.revisions().of(active, rollout.change().fleet());
         boolean isChange = rollout.purpose() == RolloutPurpose.CHANGE;
         Map<String, Acceptance> consents = new HashMap<>();
@@ -214,7 +214,7 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
                     .filter(each -> each.appliesTo(rollout, commits))
                     .forEach(each -> each.ids().forEach(id -> consents.put(id, each.by())));
         }
-        return new MaskingRules(
+        return new MaskingFindings(
                 isChange ? Optional.of(newDeclarations(own)) : Optional.empty(), consents, now);
     }
 

@@ -274,8 +274,8 @@ final class DeclaredChangePgTest {
         String slow = AFTER.replace("3m", "1h");
         fleet.edit =
                 config ->
-                        "processors: {redaction: {allow_all_keys: true}}\n"
-                                + config.replace("[otlp],", "[otlp], processors: [redaction],");
+                        "processors: {attributes: {actions: [{key: a, action: delete}]}}\n"
+                                + config.replace("[otlp],", "[otlp], processors: [attributes],");
         factors.put("first", "factor: 0.1");
         fleet.commit("wide", slow);
         await("staging", RolloutStatus.COMPLETED);

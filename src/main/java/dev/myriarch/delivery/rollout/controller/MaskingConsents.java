@@ -1,5 +1,10 @@
-package dev.myriarch.delivery.rollout;
+package dev.myriarch.delivery.rollout.controller;
 
+import dev.myriarch.delivery.rollout.LaterStages;
+import dev.myriarch.delivery.rollout.MaskingConsent;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.check.CheckFinding.Acceptance;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import java.util.List;

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  * @param declared those that the fleet's last good revision lacks; empty if the rollout takes none
  * @param consents by the ID of a loss, what people have consented to in advance
  */
-public record MaskingRules(
+public record MaskingFindings(
         Optional<List<Declaration>> declared, Map<String, Acceptance> consents, Instant now) {
     /** A template can give each host a text of its own. */
     private static final int MAX_TEXTS = 20;

@@ -1,8 +1,5 @@
-package dev.myriarch.fleet.assignment;
+package dev.myriarch.fleet.blueprint.render;
 
-import dev.myriarch.fleet.blueprint.render.ConfigSteps;
-import dev.myriarch.fleet.blueprint.render.MaskSteps;
-import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import java.util.LinkedHashMap;
@@ -14,18 +11,17 @@ import java.util.TreeMap;
  * statements move within their list and change with the server's release, so two edits of one step
  * would look as if the second undid the first. Pure.
  */
-final class StepSettings {
+public final class StepSettings {
     private static final String PROCESSORS = "processors";
 
     private StepSettings() {}
 
-    static Value tree(RenderResult.Rendered config) {
-        Value whole = FleetRenderer.tree(config);
+    public static Value replace(Value whole, ConfigSteps steps) {
         Map<String, Value> processors = new LinkedHashMap<>(whole.at(PROCESSORS).entriesOrEmpty());
         if (processors.isEmpty()) {
             return whole;
         }
-        for (ConfigSteps.Entry step : ConfigSteps.of(config).entries()) {
+        for (ConfigSteps.Entry step : steps.entries()) {
             step.processors().forEach(id -> processors.replace(id, settings(step)));
         }
         Map<String, Value> sections = new LinkedHashMap<>(whole.entriesOrEmpty());
