@@ -141,20 +141,25 @@ final class CommitActionsPgTest {
         assertThat(world.pinned(staging)).isNotEmpty();
     }
 
-    /** An unpin would ask for confirmation in each of these. */
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "push pay-staging.queue=v1; wait 3; push pay.batch=v2-rejected; wait 2; undo v1",
-                "push pay.batch=v2; push pay-staging.queue=v1; undo v1",
-                "push pay-staging.queue=v1; wait 3; push pay.batch=v2; wait 3; undo v2; wait 2; undo v1"
-            })
-    void pinOfAnUndoStaysIfAnotherCommitThatItTookBackMayBeBad(String steps) {
-        run(steps + "; wait 2; git-revert v1; wait 1");
+    @Test
+    void pinOfAnUndoStaysIfAnotherCommitThatItTookBackWasUndoneToo() {
+        run("push pay-staging.queue=v1; wait 3; push pay.batch=v2; wait 3; undo v2; wait 2");
+        run("undo v1; wait 2; git-revert v1; wait 1");
 
         assertThat(myrctl(0, "fleet unpin pay-staging --dry-run"))
                 .contains("brings back what was undone");
-        assertThat(myrctl(0, "describe fleet pay-staging")).contains("the pin stays because ");
+        assertThat(myrctl(0, "describe fleet pay-staging"))
+                .contains("the pin stays because its end would bring back another undone change");
+    }
+
+    @Test
+    void failedCommitThatAnUndoTookBackStaysHeldAfterThePin() {
+        run("push pay-staging.queue=v1; wait 3; push pay.batch=v2-rejected; wait 2; undo v1");
+
+        run("wait 2; git-revert v1; wait 2; expect pay-staging.batch=v0");
+
+        assertThat(world.pinned(FleetId.of("pay-staging"))).isEmpty();
+        assertThat(myrctl(0, "status pay-staging")).contains("Held: \"pay.batch=v2-rejected\"");
     }
 
     @Test
@@ -171,7 +176,7 @@ final class CommitActionsPgTest {
 
         assertThat(myrctl(0, "fleet unpin pay-staging --dry-run")).contains("attributes/redact");
         assertThat(myrctl(0, "describe fleet pay-staging"))
-                .contains("the pin stays because its end would lose masking");
+                .contains("the pin stays because its end would lose or alter masking");
     }
 
     @Test
@@ -210,11 +215,11 @@ final class CommitActionsPgTest {
         world.settle();
 
         assertThat(myrctl(0, "status pay-staging"))
-                .contains("the pin stays because its end would lose masking");
+                .contains("the pin stays because its end would lose or alter masking");
     }
 
     @Test
-    void pinOfAnUndoEndsIfThatOnlyAltersAMask() {
+    void pinOfAnUndoStaysIfItsEndWouldAlterAMask() {
         run("push pay.redact=v1; wait 2");
         replace("'redact.v1'}", "'redact.v1'}, {key: usr, action: hash}");
         run("wait 1; push pay-staging.queue=v2; wait 3");
@@ -225,7 +230,8 @@ final class CommitActionsPgTest {
 
         run("git-revert v2; wait 1");
 
-        assertThat(world.pinned(FleetId.of("pay-staging"))).isEmpty();
+        assertThat(myrctl(0, "status pay-staging"))
+                .contains("If the change of masking is intended", "myrctl fleet unpin");
     }
 
     @Test
@@ -477,18 +483,6 @@ final class CommitActionsPgTest {
         myrctl(0, "commit undo %s --reason test", bad);
 
         run("wait 2; expect pay-production.retry=; expect pay-production.queue=v0");
-    }
-
-    @Test
-    void unpinTakesNoEditFromBeforeTheUndoForAFix() {
-        String bad = run("push pay-production.queue=v1; wait 2");
-        run("push pay-production.queue=v2; wait 2");
-        myrctl(0, "commit undo %s --reason test", bad);
-        run("wait 2");
-
-        assertThat(myrctl(0, "fleet unpin pay-production --dry-run"))
-                .contains("brings back what was undone: " + title(bad))
-                .doesNotContain("no setting of");
     }
 
     @Test

@@ -84,12 +84,80 @@ final class UndoPgTest {
     }
 
     @Test
+    void gitRevertEndsThePinWhateverSharedTheRollout() {
+        run("push pay.batch=v2; push pay-staging.queue=v1; wait 4; undo v1; wait 3");
+        run("expect pay-staging.batch=v0; git-revert v1");
+
+        assertThat(world.pinned(STAGING)).isEmpty();
+        run("until pay-staging.batch=v2; expect pay-staging.queue=v0");
+    }
+
+    @Test
+    void holdOfAnUndoPausesTheChangeAfterThePinHasEnded() {
+        run("push pay-staging.queue=v1; wait 3; undo v1; wait 3; git-revert v1; wait 3");
+        run("push pay-staging.retry=v2; until pay-staging.retry=v2; wait 3");
+
+        run("push pay-staging.queue=v1; wait 3; expect pay-staging.queue=v0");
+
+        assertThat(myrctl(0, "status pay-staging")).contains("Held: ", "undone");
+        run("resume pay-staging; until pay-staging.queue=v1");
+    }
+
+    @Test
+    void unpinReleasesTheHoldThatItsPlanNames() {
+        String bad = run("push pay-staging.queue=v1; wait 3; undo v1; wait 1; undo v1; wait 2");
+
+        assertThat(myrctl(0, "fleet unpin pay-staging --dry-run"))
+                .containsOnlyOnce("releases the hold of \"pay-staging.queue=v1\" (" + bad);
+
+        run("unpin pay-staging; until pay-staging.queue=v1");
+        assertThat(myrctl(0, "status pay-staging")).doesNotContain("Held: ");
+    }
+
+    @Test
+    void undoNamesTheHoldThatItPassesAndKeepsIt() {
+        run("push pay-staging.queue=v1; wait 3");
+        String second = run("push pay-staging.queue=v2; wait 3");
+        String third =
+                run("push pay-staging.queue=v1 pay-staging.retry=v3; wait 3; undo v3; wait 3");
+
+        assertThat(myrctl(0, "commit undo " + second + " --reason test"))
+                .containsPattern("a held change, whose hold stays: .*" + third);
+
+        run("until pay-staging.queue=v1");
+        assertThat(myrctl(0, "fleet unpin pay-staging --dry-run"))
+                .containsPattern("releases the hold of .*" + third);
+    }
+
+    @Test
+    void adviceIsTheUnpinIfALaterCommitHadReplacedTheValue() {
+        run(
+                "push pay-staging.queue=v1; wait 3; push pay-staging.queue=v2; wait 3; undo v1; wait 3");
+
+        assertThat(next(STAGING).answers().getFirst().advice().command())
+                .startsWith("myrctl fleet unpin pay-staging");
+        run("push pay.retry=v3; wait 1; expect pay-staging.queue=v0");
+    }
+
+    @Test
+    void adviceIsToWaitWhileTheFixAwaitsItsPromotion() {
+        run("push pay.queue=v1; until pay-production.queue=v1; wait 3; undo v1 pay-production");
+
+        run("wait 3; push pay.queue=v2; wait 1");
+
+        assertThat(next(PRODUCTION).kind()).isEqualTo("wait");
+    }
+
+    @Test
     void adviceIsTheGitRevertIfALaterCommitEditedOtherLinesOfTheFile() {
         String bad = run("push pay-staging.queue=v1; wait 3");
         run("push pay-staging.retry=v2; wait 3; undo v1; wait 3");
 
-        assertThat(next(STAGING).answers().getFirst().advice().command())
-                .startsWith("git revert --no-edit " + bad);
+        assertThat(next(STAGING).answers())
+                .singleElement()
+                .satisfies(each ->
+                        assertThat(each.advice().command())
+                                .startsWith("git revert --no-edit " + bad));
     }
 
     @Test

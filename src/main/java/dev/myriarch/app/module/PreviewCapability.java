@@ -45,9 +45,7 @@ public final class PreviewCapability implements Capability {
                                 assignments,
                                 core.repository().revisions(),
                                 core.stores().repository().rendered(),
-                                core.versions().targets()::version,
-                                rollouts.repairedUndos()::include,
-                                RecoveryWiring.endedPins(core)::neededBy),
+                                core.versions().targets()::version),
                         rollouts.promotionForecast(),
                         new Previewer.Rollouts(
                                 new RolloutViewsPg(core.database()),

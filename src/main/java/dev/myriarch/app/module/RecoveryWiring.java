@@ -3,9 +3,9 @@ package dev.myriarch.app.module;
 import dev.myriarch.delivery.preview.RenderLimiter;
 import dev.myriarch.delivery.promotion.SoakSkips;
 import dev.myriarch.delivery.promotion.controller.WithdrawnPromotions;
-import dev.myriarch.delivery.recovery.EndedPins;
 import dev.myriarch.delivery.recovery.FleetContext;
 import dev.myriarch.delivery.recovery.FleetReverts;
+import dev.myriarch.delivery.recovery.PinObstacles;
 import dev.myriarch.delivery.recovery.RevisionReconciler;
 import dev.myriarch.delivery.recovery.api.ActionPlanBodies;
 import dev.myriarch.delivery.recovery.api.CommitActionHandlers;
@@ -20,9 +20,7 @@ import dev.myriarch.delivery.recovery.commit.CommitPromotion;
 import dev.myriarch.delivery.recovery.commit.CommitUndo;
 import dev.myriarch.delivery.recovery.pg.RevertStorePg;
 import dev.myriarch.delivery.recovery.plan.ActionPlanner;
-import dev.myriarch.delivery.recovery.plan.PinPlanner;
 import dev.myriarch.delivery.recovery.plan.PromotionPlanner;
-import dev.myriarch.delivery.recovery.plan.RepairedUndos;
 import dev.myriarch.delivery.recovery.plan.RollbackPlanner;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -35,6 +33,7 @@ import dev.myriarch.delivery.rollout.pg.AdvanceAcceptancePg;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
 import dev.myriarch.fleet.assignment.FleetRenderer;
+import dev.myriarch.fleet.assignment.HeldChanges;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.assignment.RevisionCache;
@@ -59,7 +58,7 @@ import java.util.function.Function;
 final class RecoveryWiring {
     private final RevisionCache revisions;
     private final RevisionReconciler reconciler;
-    private final RepairedUndos repairs;
+    private final PinObstacles obstacles;
     private final RevertBodies bodies;
     private final Map<Operation, ApiHandler> handlers = new EnumMap<>(Operation.class);
 
@@ -86,6 +85,10 @@ final class RecoveryWiring {
                 new FleetContext(
                         revisions,
                         new FleetRenderer(core.stores().inventory().agents(), revisions),
+                        new HeldChanges(
+                                core.stores().inventory().agents(),
+                                revisions,
+                                core.stores().repository().rendered()),
                         new RevertStorePg(core.database()),
                         new RolloutStorePg(core.database()),
                         new RequestedRollouts(
@@ -99,14 +102,11 @@ final class RecoveryWiring {
                 new ActionPlanner(
                         context, commits.history(), HistoryWiring.labels(core), readOnly::isOn);
         var withdrawals = new WithdrawnPromotions(PromotionWiring.store(core));
-        this.repairs = new RepairedUndos(new PinPlanner(planner));
+        this.obstacles = new PinObstacles(context);
         this.reconciler =
                 new RevisionReconciler(
-                        context,
-                        withdrawals::include,
-                        repairs::include,
-                        endedPins(core)::neededBy,
-                        core.repository().assignment()::reassign);
+                        context, withdrawals::include, core.repository().assignment()::reassign);
+
         var plans = new ActionPlanBodies(rendered, redactor);
         this.bodies =
                 new RevertBodies(
@@ -169,8 +169,8 @@ final class RecoveryWiring {
                 core.clock());
     }
 
-    RepairedUndos repairs() {
-        return repairs;
+    PinObstacles obstacles() {
+        return obstacles;
     }
 
     RevisionReconciler reconciler() {
@@ -184,13 +184,5 @@ final class RecoveryWiring {
 
     Map<Operation, ApiHandler> handlers() {
         return handlers;
-    }
-
-    static EndedPins endedPins(Core core) {
-        RevisionCache revisions = core.repository().revisions();
-        return new EndedPins(
-                revisions.store(),
-                new FleetRenderer(core.stores().inventory().agents(), revisions),
-                PromotionWiring.store(core));
     }
 }

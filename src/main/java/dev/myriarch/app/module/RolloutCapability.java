@@ -18,7 +18,6 @@ import dev.myriarch.delivery.promotion.controller.PromotionForecast;
 import dev.myriarch.delivery.promotion.controller.WithdrawnPromotions;
 import dev.myriarch.delivery.promotion.upstream.AnalysisSoakWatches;
 import dev.myriarch.delivery.recovery.api.CommitHandlers;
-import dev.myriarch.delivery.recovery.plan.RepairedUndos;
 import dev.myriarch.delivery.rollout.AuthorAliases;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -315,7 +314,7 @@ public final class RolloutCapability implements Capability {
                                 hostPackages,
                                 runner.configPlans()::catchUpWaits,
                                 runner.configPlans()::withholds,
-                                recovery.repairs()::obstacle),
+                                recovery.obstacles()::of),
                         promotions,
                         handlers,
                         HistoryWiring.warnings(core, gitops, readOnly, rollouts));
@@ -559,10 +558,6 @@ public final class RolloutCapability implements Capability {
 
     Map<String, String> heldPromotions(FleetScope scope) {
         return promotions.held(scope);
-    }
-
-    RepairedUndos repairedUndos() {
-        return recovery.repairs();
     }
 
     PromotionForecast promotionForecast() {

@@ -11,6 +11,7 @@ import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.marks.RolloutMarks;
 import dev.myriarch.fleet.assignment.Mark;
+import dev.myriarch.fleet.assignment.PinObstacle;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,8 @@ import java.util.Set;
  * What the leader knows about a {@link HistoryReason} beyond its text. A replica chooses the next
  * step from it.
  *
- * @param partialUndos of a pin that undoes several entries, the {@code git revert} of each one
+ * @param partialUndos of the pin of a revert that undoes several entries, the {@code git revert} of
+ *     each one
  * @param undoneCommit of a pin, the first digits of the commit that the operator chose to undo
  */
 public record Circumstances(
@@ -53,6 +55,12 @@ public record Circumstances(
         MOVE_AWAITS_PIN,
         /** Of a pin: the entry's rollout was rolled back, and an unpin does not repeat it. */
         ROLLED_BACK,
+        /** Of the pin of an undo: see {@link PinObstacle}. */
+        FIX_AWAITS_PROMOTION,
+        REPLACED_BEFORE_UNDO,
+        OTHER_UNDO,
+        ROLLED_BACK_FIX,
+        LOST_MASKING,
         FAILED_HOSTS,
         /** No host has succeeded, and none is left to continue with. */
         ONLY_FAILED_HOSTS,
@@ -174,6 +182,17 @@ public record Circumstances(
                                         ? Fact.VERSION_IN_GIT
                                         : Fact.CHOSEN_VERSION;
                     };
+        };
+    }
+
+    Circumstances plus(PinObstacle obstacle) {
+        return switch (obstacle) {
+            case CHANGE_IN_GIT -> this;
+            case ROLLED_BACK_FIX -> plus(Fact.ROLLED_BACK_FIX, true);
+            case FIX_AWAITS_PROMOTION -> plus(Fact.FIX_AWAITS_PROMOTION, true);
+            case REPLACED_BEFORE_UNDO -> plus(Fact.REPLACED_BEFORE_UNDO, true);
+            case OTHER_UNDO -> plus(Fact.OTHER_UNDO, true);
+            case LOST_MASKING -> plus(Fact.LOST_MASKING, true);
         };
     }
 

@@ -13,6 +13,7 @@ import dev.myriarch.delivery.rollout.plan.CatchUpWait;
 import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.assignment.PinObstacle;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param rollouts the recent ones, the newest first
  * @param waits why live rollouts do not move
- * @param whyPinned why later commits have not ended the pin of an undo
+ * @param whyPinned why the pin of an undo stays
  */
 record FleetFacts(
         Followed followed,
@@ -34,7 +35,7 @@ record FleetFacts(
         Map<RolloutId, HostFault> faults,
         Map<RolloutKind, HistoryStore.Hosts> hosts,
         List<CatchUpWait> catchUps,
-        Optional<String> whyPinned,
+        Optional<PinObstacle> whyPinned,
         Map<String, HistoryStore.Sync> syncs,
         Remedies remedies) {
 
@@ -56,6 +57,9 @@ record FleetFacts(
     interface Remedies {
         /** Undoes the fleet's commits after {@code from}, up to {@code to}. */
         HistoryAction undo(String from, String to);
+
+        /** Undoes one commit alone; empty if the log lacks it. */
+        Optional<HistoryAction> undoCommit(String revision, String sha);
 
         /** Empty if the fleet has no open failure. */
         Optional<HistoryAction> accept(String fleet);

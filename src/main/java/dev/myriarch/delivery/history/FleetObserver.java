@@ -19,6 +19,7 @@ import dev.myriarch.delivery.rollout.plan.CatchUpWait;
 import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.assignment.PinObstacle;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.names.HostPackage;
@@ -49,7 +50,7 @@ public record FleetObserver(
         HostPackages packages,
         Function<String, List<CatchUpWait>> catchUps,
         BiPredicate<String, String> withholds,
-        BiFunction<Pin, Snapshot, Optional<String>> whyPinned) {
+        BiFunction<Pin, Snapshot, Optional<PinObstacle>> whyPinned) {
     private static final int MAX_ROLLOUTS = 30;
 
     /** The newest first, with those under a former name that the fleet's revisions list. */

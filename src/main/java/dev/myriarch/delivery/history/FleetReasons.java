@@ -132,7 +132,10 @@ final class FleetReasons {
                         && commit.map(each -> CommitStates.isLatest(history, each)).orElse(true);
         String git = isLatest ? "Git still has the change" : "no later commit has ended the pin";
         String warning =
-                facts.whyPinned().map(why -> "; the pin stays because " + why).orElse("")
+                facts.whyPinned()
+                                .filter(_ -> !isLatest)
+                                .map(why -> "; the pin stays because " + why.clause())
+                                .orElse("")
                         + unenforcedWarning(facts);
         String change =
                 commit.map(HistoryEntry.OwnCommit::title)
@@ -144,7 +147,7 @@ final class FleetReasons {
                                 "an operator undid %s, and %s%s".formatted(change, git, warning))
                         : Code.PINNED.because("the fleet is pinned after an undo" + warning);
         List<HistoryAction> partialUndos =
-                first == last || last - first >= MAX_PARTIAL_UNDOS
+                undone.isPresent() || first == last || last - first >= MAX_PARTIAL_UNDOS
                         ? List.of()
                         : IntStream.rangeClosed(first, last)
                                 .mapToObj(each ->
@@ -179,18 +182,28 @@ final class FleetReasons {
                                                 each.change().to(), Instant.MAX, facts.syncs()));
         String unpin =
                 "let fleet %s follow Git again, including the undone change".formatted(pin.fleet());
+        Circumstances circumstances =
+                new Circumstances(Set.of(), partialUndos, undone, HostFault.NONE)
+                        .plus(
+                                Fact.MOVE_AWAITS_PIN,
+                                facts.catchUps().stream().anyMatch(CatchUpWait::isForPin))
+                        .plus(Fact.ROLLED_BACK, isRolledBack);
+        HistoryAction repair =
+                commit.flatMap(own ->
+                                new CommitStates(history)
+                                        .entryOfCommit(own.sha())
+                                        .flatMap(entry ->
+                                                facts.remedies()
+                                                        .undoCommit(entry.revision(), own.sha())))
+                        .orElseGet(() ->
+                                facts.remedies().undo(pin.revision(), pin.reverted().revision()));
         return reason.with(Outlook.BLOCKED)
                 .with(Cause.of(pin.reverted().revision()))
-                .with(
-                        new Circumstances(Set.of(), partialUndos, undone, HostFault.NONE)
-                                .plus(
-                                        Circumstances.Fact.MOVE_AWAITS_PIN,
-                                        facts.catchUps().stream().anyMatch(CatchUpWait::isForPin))
-                                .plus(Fact.ROLLED_BACK, isRolledBack))
+                .with(facts.whyPinned().map(circumstances::plus).orElse(circumstances))
                 .withDetails(details)
                 .withActions(
                         List.of(
-                                facts.remedies().undo(pin.revision(), pin.reverted().revision()),
+                                repair,
                                 HistoryAction.ofFleet(Kind.UNPIN, unpin, pin.fleet(), "", "")));
     }
 

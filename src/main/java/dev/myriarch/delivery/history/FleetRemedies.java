@@ -64,23 +64,36 @@ final class FleetRemedies implements FleetFacts.Remedies {
     public HistoryAction undo(String from, String to) {
         return undos.computeIfAbsent(
                 List.of(from, to),
-                _ -> {
-                    GitRevert revert =
-                            logs.apply(Set.of(from.isEmpty() ? to : from))
-                                    .revert(history.fleet(), from, to, assignments.evaluated());
-                    if (new GitRevertGuard(assignments.state().get(), logs)
-                            .restoresFailure(revert)) {
-                        return edit(
-                                titles(revert.commits())
-                                        + ", except for what it fixes; git revert could restore a change that has failed or was undone",
-                                to);
-                    }
+                _ ->
+                        action(
+                                logs.apply(Set.of(from.isEmpty() ? to : from))
+                                        .revert(history.fleet(), from, to, assignments.evaluated()),
+                                to));
+    }
 
-                    if (revert.command().isEmpty() || !revert.conflicts().isEmpty()) {
-                        return undoByEdit(history.fleet(), to, revert);
-                    }
-                    return gitRevert(titles(revert.commits()), revert, to);
-                });
+    @Override
+    public Optional<HistoryAction> undoCommit(String revision, String sha) {
+        CommitLog log = logs.apply(Set.of(revision));
+        return log.syncs().stream()
+                .flatMap(sync ->
+                        sync.commits().stream()
+                                .filter(each -> each.sha().equals(sha))
+                                .map(each ->
+                                        log.revert(each, sync.revision(), assignments.evaluated())))
+                .findFirst()
+                .map(revert -> action(revert, revision));
+    }
+
+    private HistoryAction action(GitRevert revert, String revision) {
+        if (new GitRevertGuard(assignments.state().get(), logs).restoresFailure(revert)) {
+            return edit(
+                    titles(revert.commits())
+                            + ", except for what it fixes; git revert could restore a change that has failed or was undone",
+                    revision);
+        }
+        return revert.command().isEmpty() || !revert.conflicts().isEmpty()
+                ? undoByEdit(history.fleet(), revision, revert)
+                : gitRevert(titles(revert.commits()), revert, revision);
     }
 
     /**

@@ -76,7 +76,8 @@ public record HoldStatus(ChangeHold hold, Set<String> fleets, String by, Hosts h
      * still runs it}.
      */
     public String text(FleetHistory history) {
-        String reason = Ellipsis.inMiddle(hold.stop().reason(), MAX_REASON);
+        String reason =
+                Ellipsis.inMiddle(UndoReason.withoutCommit(hold.stop().reason()), MAX_REASON);
         return "%s, %s%s%s"
                 .formatted(
                         change(history),

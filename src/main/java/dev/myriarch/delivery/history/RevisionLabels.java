@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.history;
 
 import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
+import dev.myriarch.fleet.assignment.ChangeHold;
 import dev.myriarch.fleet.gitops.sync.CommitHistory;
 import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.lib.base.names.ShortRevision;
@@ -51,6 +52,12 @@ public record RevisionLabels(HistoryStore store, CommitHistory commits) {
                                                         .equals(name.group())))
                                 .map(each -> ShortRevision.withLabel(each.revision(), each.label()))
                                 .orElse(name.group()));
+    }
+
+    /** As {@link HoldStatus#text}, without the person and the hosts. */
+    public String ofHold(String fleet, ChangeHold hold) {
+        return new HoldStatus(hold, Set.of(fleet), "", HoldStatus.Hosts.NONE)
+                .text(store.all().getOrDefault(fleet, FleetHistory.empty(fleet)));
     }
 
     /** The revisions of a directory have no subject. */

@@ -4,6 +4,7 @@ import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.lib.base.names.ShortRevision;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -21,6 +22,12 @@ public final class UndoReason {
         String digits = ShortRevision.of(commit);
         String reason = "undo of %s: %s".formatted(digits, operatorsReason);
         return new Pin.Request(by, reason, expedited, at, Optional.of(digits));
+    }
+
+    /** What the operator wrote. */
+    static String withoutCommit(String reason) {
+        Matcher prefix = PREFIX.matcher(reason);
+        return prefix.lookingAt() ? reason.substring(prefix.end()) : reason;
     }
 
     public static Pin.Request ofRevert(

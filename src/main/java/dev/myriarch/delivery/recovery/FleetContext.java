@@ -3,7 +3,9 @@ package dev.myriarch.delivery.recovery;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.controller.RequestedRollouts;
 import dev.myriarch.fleet.assignment.FleetRenderer;
+import dev.myriarch.fleet.assignment.HeldChanges;
 import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.assignment.PinJudge;
 import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.audit.AuditAction;
@@ -19,11 +21,16 @@ import java.util.Optional;
 public record FleetContext(
         RevisionCache revisions,
         FleetRenderer renderer,
+        HeldChanges holds,
         RevertStore store,
         RolloutStore rollouts,
         RequestedRollouts requested,
         EventBus bus,
         InstantSource clock) {
+
+    PinJudge judge() {
+        return new PinJudge(revisions, renderer, holds, requested.masking());
+    }
 
     /** Stores the next state of a pin and notifies all replicas; false when it has changed. */
     boolean update(Pin expected, Pin next, List<AuditEvent> records) {

@@ -3,6 +3,8 @@ package dev.myriarch.delivery.recovery;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
+import dev.myriarch.fleet.assignment.ChangeHold;
+import dev.myriarch.fleet.assignment.ChangeHoldStore;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.assignment.Pin;
@@ -23,6 +25,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Reverts and unpins fleets, on any replica and without Git. It stores the pin; {@link
@@ -163,8 +166,11 @@ public final class FleetReverts {
      * The revert of one fleet.
      *
      * @param id of the pin and of its rollout
+     * @param held of an undo, the revisions around its commit; a revert holds all that it takes
+     *     back
      */
-    public record Planned(UUID id, String fleet, RevertPlan plan) {}
+    public record Planned(
+            UUID id, String fleet, RevertPlan plan, Optional<ChangeHold.Revisions> held) {}
 
     /**
      * @throws MyriarchException when the plan has a refusal, or the fleet's revision or pin has
@@ -175,13 +181,15 @@ public final class FleetReverts {
         if (plan.refusal().isPresent()) {
             throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, plan.refusal().get());
         }
-        return revertAll(active, List.of(new Planned(id, fleet, plan)), request).stream()
+        return revertAll(active, List.of(new Planned(id, fleet, plan, Optional.empty())), request)
+                .stream()
                 .findFirst()
                 .orElseThrow(FleetReverts::outdatedPlan);
     }
 
     /**
-     * Stores the pins and their audit entries in one transaction, so a crash leaves all or none.
+     * Stores the pins, their holds and their audit entries in one transaction, so a crash leaves
+     * all or none.
      *
      * @param reverts without a refusal
      * @return no pin for a fleet whose revision or pin has changed since its plan
@@ -193,14 +201,25 @@ public final class FleetReverts {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             RevisionStore.State read = store.read();
             Set<String> kept = store.keptRevisions();
+            List<Planned> current =
+                    reverts.stream().filter(each -> isCurrent(each, read, kept, active)).toList();
+            List<ChangeHold> holds =
+                    current.stream()
+                            .map(each -> hold(read.of(each.fleet()), each, active, request))
+                            .toList();
             List<FleetRevisions> next =
-                    reverts.stream()
-                            .filter(each -> isCurrent(each, read, kept, active))
+                    current.stream()
                             .map(each -> pinned(read.of(each.fleet()), each, active, request))
                             .toList();
             List<Pin> pins = next.stream().map(each -> each.pin().orElseThrow()).toList();
             List<AuditEvent> records = pins.stream().map(pin -> audited(pin, active)).toList();
-            if (next.isEmpty() || store.write(read, next, records, request.at())) {
+            if (next.isEmpty()
+                    || store.write(
+                            read,
+                            next,
+                            into -> holds.forEach(each -> add(into, each)),
+                            records,
+                            request.at())) {
                 pins.forEach(pin -> context.announce(pin.fleet()));
                 return pins;
             }
@@ -222,7 +241,11 @@ public final class FleetReverts {
         return pin.equals(revert.plan().pin())
                 && read.revision().equals(active.revision())
                 && !active.revisionOf(revert.fleet()).isEmpty()
-                && kept.contains(revert.plan().to().orElseThrow());
+                && kept.contains(revert.plan().to().orElseThrow())
+                && revert.held().stream()
+                        .allMatch(each ->
+                                kept.containsAll(
+                                        List.of(each.lastGood().id(), each.stopped().id())));
     }
 
     private static FleetRevisions pinned(
@@ -245,6 +268,61 @@ public final class FleetReverts {
                 : next;
     }
 
+    private static ChangeHold hold(
+            FleetRevisions own, Planned revert, Snapshot active, Pin.Request request) {
+        String to = revert.plan().to().orElseThrow();
+        // A pinned fleet has not run the commits since its first revert.
+        ChangeHold.Revision from =
+                own.pin()
+                        .filter(Pin::holds)
+                        .map(pin ->
+                                new ChangeHold.Revision(
+                                        pin.reverted().revision(), pin.reverted().declaredAs()))
+                        .orElseGet(() ->
+                                new ChangeHold.Revision(
+                                        active.revisionOf(own.fleet()), own.fleet()));
+        ChangeHold.Revisions change =
+                revert.held()
+                        .orElseGet(() ->
+                                new ChangeHold.Revisions(
+                                        new ChangeHold.Revision(to, own.nameIn(to)), from));
+        List<FleetRevisions.Entry> rollouts =
+                own.entries().reversed().stream()
+                        .filter(each -> !each.byRevert() && each.rollout().isPresent())
+                        .toList();
+        Optional<UUID> rollout =
+                Stream.concat(
+                                rollouts.stream()
+                                        .filter(each ->
+                                                each.revision().equals(change.stopped().id())),
+                                rollouts.stream())
+                        .findFirst()
+                        .flatMap(FleetRevisions.Entry::rollout);
+        return ChangeHold.of(
+                own.fleet(),
+                change,
+                new ChangeHold.Stop(
+                        ChangeHold.Kind.UNDO,
+                        request.by(),
+                        request.reason(),
+                        request.at(),
+                        rollout,
+                        request.undoneCommit()));
+    }
+
+    /** A repeated request, as one with {@code --expedite}, takes over the hold of the first. */
+    private static void add(ChangeHoldStore store, ChangeHold hold) {
+        if (store.open().stream()
+                .filter(each ->
+                        each.stop().kind() == ChangeHold.Kind.UNDO
+                                && each.fleet().equals(hold.fleet())
+                                && each.subject().equals(hold.subject())
+                                && each.stop().undoneCommit().equals(hold.stop().undoneCommit()))
+                .noneMatch(each -> store.restop(each.id(), hold.stop()))) {
+            store.add(hold);
+        }
+    }
+
     private static AuditEvent audited(Pin pin, Snapshot active) {
         Pin.Request request = pin.request();
         Value.Mapping details =
@@ -263,33 +341,66 @@ public final class FleetReverts {
     }
 
     /**
-     * Lets the fleet follow the active or the promoted revision again, under its policy.
+     * What an unpin ends.
      *
-     * @throws MyriarchException when it is not pinned
+     * @param releases the holds of the fleet's undos that match, as the leader last found
      */
-    public Pin unpin(String fleet, String by, String reason) {
-        // The leader changes the state of a new pin once, so one retry is enough.
-        for (int attempt = 0; attempt < 2; attempt++) {
-            Pin pin = requirePin(fleet);
-            AuditEvent record = context.unpinned(pin, by, reason);
-            if (context.update(pin, pin.with(Pin.State.RELEASING), List.of(record))) {
-                return pin;
-            }
-        }
-        throw new MyriarchException(
-                ErrorCode.CONFLICT, "the pin of fleet %s has changed meanwhile".formatted(fleet));
-    }
+    public record Unpin(Pin pin, List<ChangeHold> releases) {}
 
     /**
      * @throws MyriarchException when the fleet is not pinned
      */
-    public Pin requirePin(String fleet) {
-        return context.pin(fleet)
-                .filter(Pin::holds)
-                .orElseThrow(() ->
-                        new MyriarchException(
-                                ErrorCode.PRECONDITION_FAILED,
-                                "fleet %s is not pinned".formatted(fleet)));
+    public Unpin planUnpin(String fleet) {
+        Pin pin =
+                context.pin(fleet)
+                        .filter(Pin::holds)
+                        .orElseThrow(() ->
+                                new MyriarchException(
+                                        ErrorCode.PRECONDITION_FAILED,
+                                        "fleet %s is not pinned".formatted(fleet)));
+        RevisionStore store = context.revisions().store();
+        return new Unpin(
+                pin,
+                store.read(fleet).undoHolds(store.holds().open()).stream()
+                        .filter(each -> each.match().isMatching())
+                        .toList());
+    }
+
+    /**
+     * Lets the fleet follow the active or the promoted revision again, under its policy.
+     *
+     * @throws MyriarchException when the fleet's pin is not that of the plan
+     */
+    public void unpin(Unpin plan, String by, String reason) {
+        RevisionStore store = context.revisions().store();
+        String fleet = plan.pin().fleet();
+        var release = new ChangeHold.Release(by, context.clock().instant());
+        // The leader also writes the pin, when it starts the revert or checks a commit.
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            RevisionStore.State read = store.read();
+            Optional<Pin> pin =
+                    read.of(fleet)
+                            .pin()
+                            .filter(each -> each.holds() && each.id().equals(plan.pin().id()));
+            if (pin.isPresent()
+                    && store.write(
+                            read,
+                            List.of(
+                                    read.of(fleet)
+                                            .withPin(
+                                                    pin.map(each ->
+                                                            each.with(Pin.State.RELEASING)))),
+                            holds ->
+                                    plan.releases()
+                                            .forEach(each -> holds.release(each.id(), release)),
+                            List.of(context.unpinned(pin.get(), by, reason)),
+                            release.at())) {
+                context.announce(fleet);
+                return;
+            }
+        }
+        throw new MyriarchException(
+                ErrorCode.CONFLICT, "the pin of fleet %s has changed meanwhile".formatted(fleet));
     }
 
     /** The revisions that the fleet can be reverted to, the latest first. */

@@ -2,10 +2,9 @@ package dev.myriarch.delivery.recovery;
 
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.controller.RequestedRollouts;
-import dev.myriarch.fleet.assignment.FleetRenderer;
-import dev.myriarch.fleet.assignment.FleetRenderer.Verdict;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.assignment.PinJudge.Verdict;
 import dev.myriarch.fleet.assignment.RevisionStore;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.UuidV7;
@@ -29,7 +28,6 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -44,8 +42,6 @@ public final class RevisionReconciler {
     private final FleetContext context;
     private final Consumer<List<AgentId>> reassign;
     private final BiPredicate<String, String> isWithdrawn;
-    private final BiPredicate<Pin, Snapshot> isRepaired;
-    private final Function<Snapshot, List<Pin>> endedPins;
 
     /** By suspended pin, the rolled back fix that did not restore it; it only saves work. */
     private final Map<UUID, FleetRevisions.Entry> judged = new ConcurrentHashMap<>();
@@ -58,25 +54,17 @@ public final class RevisionReconciler {
     /** The pins whose revert had started when the revisions were last recorded. */
     private volatile Set<UUID> started = Set.of();
 
-    /** The last recorded revision, for which ended pins were checked; it only saves work. */
-    private volatile String recorded = "";
-
     /**
      * @param isWithdrawn whether a fleet's promotion of a revision is withdrawn
-     * @param isRepaired see {@link FleetRenderer#judge}
-     * @param endedPins see {@link EndedPins#neededBy}
      * @param reassign evaluates agents with the current pins
      */
     public RevisionReconciler(
             FleetContext context,
             BiPredicate<String, String> isWithdrawn,
-            BiPredicate<Pin, Snapshot> isRepaired,
-            Function<Snapshot, List<Pin>> endedPins,
             Consumer<List<AgentId>> reassign) {
         this.context = context;
         this.isWithdrawn = isWithdrawn;
-        this.isRepaired = isRepaired;
-        this.endedPins = endedPins;
+
         this.reassign = reassign;
     }
 
@@ -109,8 +97,7 @@ public final class RevisionReconciler {
                         .filter(Pin::holds)
                         .map(pin -> own.reverted(pin.id(), pin.revision(), pin.request().at()))
                         .orElse(own));
-        List<AuditEvent> records = new ArrayList<>(restoreEndedPins(active, next));
-        records.addAll(passPinsOn(active, next));
+        List<AuditEvent> records = passPinsOn(active, next);
         passRevisionsOn(active, next);
         settle(active, next);
         List<FleetRevisions> changed =
@@ -121,24 +108,8 @@ public final class RevisionReconciler {
         // The plan must know of every stopped rollout and every pin, also if an event was lost.
         context.revisions().invalidate();
         context.revisions().reloadPins();
-        if (isStored) {
-            recorded = active.revision();
-        }
-        return isStored;
-    }
 
-    /** Returns their audit entries. */
-    private List<AuditEvent> restoreEndedPins(Snapshot active, Map<String, FleetRevisions> fleets) {
-        List<Pin> needed = recorded.equals(active.revision()) ? List.of() : endedPins.apply(active);
-        for (Pin ended : needed) {
-            Pin pin = requestedAgain(ended, ended.fleet());
-            fleets.computeIfPresent(
-                    pin.fleet(),
-                    (_, own) ->
-                            own.reverted(pin.id(), pin.revision(), context.clock().instant())
-                                    .withPin(Optional.of(pin)));
-        }
-        return needed.stream().map(pin -> restored(active, pin, false)).toList();
+        return isStored;
     }
 
     /** Returns the audit entries of the pins that it releases because their fleet is gone. */
@@ -184,15 +155,7 @@ public final class RevisionReconciler {
      */
     private FleetRevisions merged(Snapshot active, List<FleetRevisions> heirs) {
         Predicate<FleetRevisions> stays =
-                each ->
-                        context.renderer()
-                                        .judge(
-                                                each.pin().orElseThrow(),
-                                                active,
-                                                each.fleet(),
-                                                isWithdrawn,
-                                                isRepaired)
-                                instanceof Verdict.Stays;
+                each -> judge(active, each.pin().orElseThrow()) instanceof Verdict.Stays;
         FleetRevisions next =
                 heirs.stream()
                         .reduce((one, other) -> stays.test(one) && !stays.test(other) ? one : other)
@@ -423,7 +386,7 @@ public final class RevisionReconciler {
     }
 
     private Verdict judge(Snapshot active, Pin pin) {
-        return context.renderer().judge(pin, active, pin.fleet(), isWithdrawn, isRepaired);
+        return context.judge().judge(pin, active, pin.fleet(), isWithdrawn);
     }
 
     private static Pin released(Snapshot active, Pin pin) {

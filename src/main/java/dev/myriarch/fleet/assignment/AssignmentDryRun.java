@@ -33,8 +33,7 @@ public final class AssignmentDryRun {
     private final MovedAgents moved;
     private final MaskingComparer masking;
     private final Function<Fleet, Optional<SemanticVersion>> versions;
-    private final BiPredicate<Pin, Snapshot> isRepaired;
-    private final Function<Snapshot, List<Pin>> endedPins;
+    private final PinJudge judge;
 
     /** Receives the decision for each agent, on the calling thread. */
     @FunctionalInterface
@@ -44,17 +43,13 @@ public final class AssignmentDryRun {
 
     /**
      * @param versions the target version of a fleet, which Git alone does not know
-     * @param isRepaired see {@link FleetRenderer#judge}
-     * @param endedPins the ended pins that a revision would restore
      */
     public AssignmentDryRun(
             AgentStore agents,
             AssignmentStore assignments,
             RevisionCache revisions,
             RenderedConfigs configs,
-            Function<Fleet, Optional<SemanticVersion>> versions,
-            BiPredicate<Pin, Snapshot> isRepaired,
-            Function<Snapshot, List<Pin>> endedPins) {
+            Function<Fleet, Optional<SemanticVersion>> versions) {
         this.agents = new AgentScan(agents, assignments);
         this.components = new ComponentSets(agents);
         this.revisions = revisions;
@@ -64,8 +59,12 @@ public final class AssignmentDryRun {
         this.moved = new MovedAgents(agents, revisions, configs);
         this.masking = new MaskingComparer(configs);
         this.versions = versions;
-        this.isRepaired = isRepaired;
-        this.endedPins = endedPins;
+        this.judge =
+                new PinJudge(
+                        revisions,
+                        renderer,
+                        new HeldChanges(agents, revisions, configs),
+                        new MaskingComparer(configs));
     }
 
     /**
@@ -75,7 +74,7 @@ public final class AssignmentDryRun {
      * @param isRestored the pin is suspended or has ended, and would apply again
      */
     public record PinOutcome(
-            Pin pin, FleetRenderer.Verdict verdict, Set<AgentId> waiting, boolean isRestored) {}
+            Pin pin, PinJudge.Verdict verdict, Set<AgentId> waiting, boolean isRestored) {}
 
     /**
      * Whether the candidate returns Git to the backup's configuration for an agent that keeps
@@ -121,13 +120,11 @@ public final class AssignmentDryRun {
      */
     public List<PinOutcome> run(
             Snapshot candidate, BiPredicate<String, String> isWithdrawn, Listener listener) {
-        Map<String, Pin> stored = revisions.reloadPins();
-        Map<String, Pin> then = new TreeMap<>(stored);
-        endedPins.apply(candidate).forEach(pin -> then.putIfAbsent(pin.fleet(), pin));
+        Map<String, Pin> then = new TreeMap<>(revisions.reloadPins());
         Map<String, PinOutcome> pins = new TreeMap<>();
         Map<String, Pin> staying = new TreeMap<>();
         for (Pin pin : then.values().stream().filter(Pin::stands).toList()) {
-            boolean isRestored = pin.isSuspended() || !stored.containsKey(pin.fleet());
+            boolean isRestored = pin.isSuspended();
             List<Pin> next = new ArrayList<>();
             renderer.successors(pin, candidate)
                     .forEach(name -> next.add(pin.requestedAgain(name, pin.id())));
@@ -135,13 +132,12 @@ public final class AssignmentDryRun {
                 next.addFirst(pin);
             }
             for (Pin each : next) {
-                FleetRenderer.Verdict verdict =
-                        renderer.judge(each, candidate, pin.fleet(), isWithdrawn, isRepaired);
-                boolean stays = verdict instanceof FleetRenderer.Verdict.Stays;
+                PinJudge.Verdict verdict = judge.judge(each, candidate, pin.fleet(), isWithdrawn);
+                boolean stays = verdict instanceof PinJudge.Verdict.Stays;
                 PinOutcome merged = pins.get(each.fleet());
                 if (!stays
                         && merged != null
-                        && merged.verdict() instanceof FleetRenderer.Verdict.Stays) {
+                        && merged.verdict() instanceof PinJudge.Verdict.Stays) {
                     continue;
                 }
                 if (stays || !isRestored) {

@@ -132,6 +132,13 @@ public record ChangeHold(
         return release.isEmpty();
     }
 
+    /** Whether the request of this pin wrote it, in the pin's fleet or in another one. */
+    public boolean isOf(Pin pin) {
+        return stop.kind() == Kind.UNDO
+                && stop.at().equals(pin.request().at())
+                && stop.undoneCommit().equals(pin.request().undoneCommit());
+    }
+
     /** Whether it was written because this rollout was stopped. */
     public boolean stopped(UUID rollout) {
         return stop.kind() != Kind.UNDO && stop.rollout().equals(Optional.of(rollout));

@@ -12,15 +12,10 @@ import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.AgentKind;
 import dev.myriarch.platform.domain.ConfigHash;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiPredicate;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -28,7 +23,6 @@ import java.util.stream.Stream;
 /** Renders other revisions than the assigned one for the agents of a fleet. Thread-safe. */
 public final class FleetRenderer {
     private static final int CHUNK = 500;
-    private static final int MAX_PATHS = 20;
 
     private final AgentStore agents;
     private final RevisionCache revisions;
@@ -124,12 +118,12 @@ public final class FleetRenderer {
                 || members(fleet.name()).filter(earlier::selects).anyMatch(hadMoved.negate());
     }
 
-    private static boolean hasFleet(Snapshot revision, Agent agent) {
+    static boolean hasFleet(Snapshot revision, Agent agent) {
         return revision.match(AgentFacts.of(revision, agent).view())
                 instanceof FleetMatcher.Match.Member;
     }
 
-    private Stream<Agent> configuredBy(Pin pin) {
+    Stream<Agent> configuredBy(Pin pin) {
         return Stream.concat(
                 members(pin.fleet()), load(revisions.store().formerMembers(pin.fleet())));
     }
@@ -219,187 +213,14 @@ public final class FleetRenderer {
                 : Optional.empty();
     }
 
-    /** What a commit means for a pin. */
-    public sealed interface Verdict {
-        /** No agent would get a reverted setting back. */
-        record Ends() implements Verdict {}
-
-        /**
-         * @param remaining reverted settings that one agent would get back; empty when the commit
-         *     could not be compared, because the fleet has no agent or it does not render
-         */
-        record Stays(List<String> remaining) implements Verdict {}
-    }
-
-    /**
-     * A pin withholds every change that an operator has reverted since the pinned revision, also
-     * that of a fix. A fix that was rolled back is withheld only while it is unchanged, because the
-     * next one usually keeps a part of it.
-     *
-     * <p>A withdrawn promotion is no fix: the earlier revision can have other values that the
-     * operator has reverted too. During a withdrawal, the pin ends only if that changes no setting,
-     * and the fleet still has the upstream fleets that hold the change.
-     *
-     * @param membersOf the fleet that the pin's agents are stored in, which in the preview of a
-     *     rename is not the pin's
-     * @param isWithdrawn whether a fleet's promotion of a revision is withdrawn
-     * @param isRepaired whether the settings that remain are only those of commits that an undo
-     *     took back together with a bad one
-     */
-    public Verdict judge(
-            Pin pin,
-            Snapshot commit,
-            String membersOf,
-            BiPredicate<String, String> isWithdrawn,
-            BiPredicate<Pin, Snapshot> isRepaired) {
-        AssignmentHistory history = revisions.before(commit);
-        Optional<Fleet> declared = commit.fleet(pin.fleet());
-        if (declared.isEmpty()) {
-            // A later commit may give these agents a fleet with the reverted change.
-            boolean leavesAgents = configuredBy(pin).anyMatch(agent -> !hasFleet(commit, agent));
-            return leavesAgents ? new Verdict.Stays(List.of()) : new Verdict.Ends();
-        }
-        Optional<FleetSource> good = history.pinned(pin);
-        Optional<FleetSource> bad = history.reverted(pin);
-        Optional<FleetSource> next = history.followed(declared.get());
-        if (good.isEmpty() || bad.isEmpty() || next.isEmpty()) {
-            return new Verdict.Stays(List.of());
-        }
-        List<FleetSource> withheld = new ArrayList<>(List.of(bad.get()));
-        for (FleetRevisions.Entry earlier : history.of(membersOf).revertedBefore(pin)) {
-            // Keep the pin: the upstream fleet may not block this reverted change.
-            if (pin.holds() && isWithdrawn.test(pin.fleet(), earlier.revision())) {
-                return new Verdict.Stays(List.of());
-            }
-            history.pinned(pin.reverted(), earlier.revision(), earlier.declaredAs())
-                    .ifPresent(withheld::add);
-        }
-        for (FleetRevisions.Entry fix : history.of(membersOf).fixesOf(pin)) {
-            boolean isReverted = fix.rollout().isEmpty();
-            if (isReverted || isUnchangedAfterRollback(fix, pin, history, next.get(), membersOf)) {
-                history.pinned(pin.reverted(), fix.revision(), fix.declaredAs())
-                        .ifPresent(withheld::add);
-            }
-        }
-        BooleanSupplier awaitsPromotion =
-                () -> pin.holds() && isWithdrawn.test(pin.fleet(), pin.reverted().revision());
-        if (losesUpstream(pin, commit) && awaitsPromotion.getAsBoolean()) {
-            return new Verdict.Stays(List.of());
-        }
-        // A template can put the fleet's name into a bad value, and a rename does not fix that.
-        return withheld.stream()
-                .flatMap(change ->
-                        Stream.of(pin.fleet(), change.fleet().name())
-                                .distinct()
-                                .map(name ->
-                                        compare(
-                                                good.get(),
-                                                change,
-                                                next.get(),
-                                                name,
-                                                members(membersOf))))
-                .filter(Verdict.Stays.class::isInstance)
-                .findFirst()
-                .filter(_ -> awaitsPromotion.getAsBoolean() || !isRepaired.test(pin, commit))
-                .orElseGet(() ->
-                        awaitsPromotion.getAsBoolean()
-                                ? compareAll(good.get(), next.get(), membersOf)
-                                : new Verdict.Ends());
-    }
-
-    /** Whether the rollout of this fix was rolled back, and {@code next} still renders the same. */
-    public boolean isUnchangedAfterRollback(
-            FleetRevisions.Entry fix,
-            Pin pin,
-            AssignmentHistory history,
-            FleetSource next,
-            String membersOf) {
-        return isRolledBack(fix)
-                && history.pinned(pin.reverted(), fix.revision(), fix.declaredAs())
-                        .filter(source -> rendersSame(source, next, membersOf))
-                        .isPresent();
-    }
-
-    /**
-     * Whether the fleet no longer follows an upstream fleet of the reverted revision. A renamed one
-     * is known by its selector.
-     */
-    public boolean losesUpstream(Pin pin, Snapshot commit) {
-        List<Fleet> present =
-                commit.fleet(pin.fleet()).stream()
-                        .flatMap(each -> upstreams(commit, each))
-                        .toList();
-        Predicate<Fleet> remains =
-                earlier ->
-                        present.stream()
-                                .anyMatch(each ->
-                                        each.name().equals(earlier.name())
-                                                || each.match()
-                                                        .selector()
-                                                        .equals(earlier.match().selector()));
-        return !revisions.before(commit).reverted(pin).stream()
-                .flatMap(source -> upstreams(source.revision(), source.fleet()))
-                .allMatch(remains);
-    }
-
-    private static Stream<Fleet> upstreams(Snapshot revision, Fleet fleet) {
-        return fleet.upstreams().stream().flatMap(name -> revision.fleet(name).stream());
-    }
-
-    private Verdict compareAll(FleetSource good, FleetSource next, String membersOf) {
-        return compare(good, next, next, next.fleet().name(), members(membersOf));
-    }
-
     public boolean isRolledBack(FleetRevisions.Entry fix) {
         return fix.state() == FleetRevisions.State.STOPPED
                 && fix.rollout().filter(revisions.store()::isRolledBack).isPresent();
     }
 
-    private boolean rendersSame(FleetSource fix, FleetSource next, String membersOf) {
-        return members(membersOf)
-                .allMatch(agent ->
-                        !(render(fix, agent) instanceof RenderResult.Rendered failed)
-                                || (renderAs(fix.fleet().name(), next, agent)
-                                                instanceof RenderResult.Rendered later
-                                        && later.hash().equals(failed.hash())));
-    }
-
     RenderResult renderAs(String name, FleetSource source, Agent agent) {
         return source.revision()
                 .renderAs(name, source.fleet(), source.context(agent, components.of(agent)));
-    }
-
-    /**
-     * Whether {@code next} gives one of the agents a setting of the change from {@code good} to
-     * {@code bad}.
-     *
-     * @param name the fleet's name with which {@code next} is rendered
-     */
-    public Verdict compare(
-            FleetSource good,
-            FleetSource bad,
-            FleetSource next,
-            String name,
-            Stream<Agent> affected) {
-        Set<List<ConfigHash>> compared = new HashSet<>();
-        for (Iterator<Agent> members = affected.iterator(); members.hasNext(); ) {
-            Agent agent = members.next();
-            if (!(render(good, agent) instanceof RenderResult.Rendered before)
-                    || !(render(bad, agent) instanceof RenderResult.Rendered reverted)) {
-                continue;
-            }
-            if (!(renderAs(name, next, agent) instanceof RenderResult.Rendered later)) {
-                return new Verdict.Stays(List.of());
-            }
-            if (compared.add(List.of(before.hash(), reverted.hash(), later.hash()))) {
-                List<String> remaining =
-                        RevertedSettings.remaining(tree(before), tree(reverted), tree(later));
-                if (!remaining.isEmpty()) {
-                    return new Verdict.Stays(remaining.stream().limit(MAX_PATHS).toList());
-                }
-            }
-        }
-        return compared.isEmpty() ? new Verdict.Stays(List.of()) : new Verdict.Ends();
     }
 
     public static Value tree(RenderResult.Rendered config) {

@@ -290,6 +290,14 @@ public record FleetRevisions(
         return fleet.equals(name) || last(each -> each.declaredAs().equals(name)).isPresent();
     }
 
+    /** Those of the holds that an undo or a revert of this fleet wrote, under any of its names. */
+    public List<ChangeHold> undoHolds(List<ChangeHold> holds) {
+        return holds.stream()
+                .filter(each ->
+                        each.stop().kind() == ChangeHold.Kind.UNDO && wasNamed(each.fleet()))
+                .toList();
+    }
+
     /** The fleet's name in a revision that it has run. */
     public String nameIn(String revision) {
         return last(each -> each.ran(revision)).map(Entry::declaredAs).orElse(fleet);

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /** The revisions and pins of fleets, and the files of those revisions. Thread-safe. */
 public interface RevisionStore {
@@ -66,7 +67,20 @@ public interface RevisionStore {
      * @param records their actor has released the pins that no longer hold
      * @return false when the applied revision or one of the fleets is not as {@code read}
      */
-    boolean write(State read, List<FleetRevisions> changed, List<AuditEvent> records, Instant now);
+    default boolean write(
+            State read, List<FleetRevisions> changed, List<AuditEvent> records, Instant now) {
+        return write(read, changed, _ -> {}, records, now);
+    }
+
+    /**
+     * @param holds adds or releases holds in the same transaction
+     */
+    boolean write(
+            State read,
+            List<FleetRevisions> changed,
+            Consumer<ChangeHoldStore> holds,
+            List<AuditEvent> records,
+            Instant now);
 
     /**
      * Writes only a pin; false when it is no longer {@code expected}, or would hold again because

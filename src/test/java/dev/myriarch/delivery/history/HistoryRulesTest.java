@@ -338,6 +338,11 @@ final class HistoryRulesTest {
         }
 
         @Override
+        public Optional<HistoryAction> undoCommit(String revision, String sha) {
+            return Optional.of(HistoryAction.manual(HistoryAction.Kind.GIT_REVERT, sha));
+        }
+
+        @Override
         public Optional<HistoryAction> accept(String fleet) {
             return Optional.empty();
         }

@@ -9,8 +9,8 @@ import dev.myriarch.delivery.history.RecordedHistories;
 import dev.myriarch.delivery.promotion.hotfix.Hotfixes;
 import dev.myriarch.delivery.promotion.hotfix.PromotionOutcome;
 import dev.myriarch.delivery.promotion.pg.HotfixRevisionsPg;
-import dev.myriarch.delivery.recovery.FleetReverts;
 import dev.myriarch.delivery.recovery.RevisionReconciler;
+import dev.myriarch.delivery.recovery.Unpins;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
@@ -168,14 +168,10 @@ final class HotfixPgTest {
         List<AgentId> evaluated = new ArrayList<>();
         var leader =
                 new RevisionReconciler(
-                        lab.database.fleetContext(),
-                        (_, _) -> false,
-                        (_, _) -> false,
-                        _ -> List.of(),
-                        evaluated::addAll);
+                        lab.database.fleetContext(), (_, _) -> false, evaluated::addAll);
         assertThat(leader.record(lab.active())).isTrue();
 
-        new FleetReverts(lab.database.fleetContext()).unpin("production", "user:1", "");
+        Unpins.unpin(lab.database.fleetContext(), "production", "user:1", "");
         leader.reconcilePins(lab.active());
 
         assertThat(evaluated).isEmpty();
@@ -261,7 +257,7 @@ final class HotfixPgTest {
         hotfix(production(FIX));
         assertThat(lab.offered(2)).isEqualTo("a a a");
 
-        new FleetReverts(lab.database.fleetContext()).unpin("production", "user:1", "");
+        Unpins.unpin(lab.database.fleetContext(), "production", "user:1", "");
         lab.settle();
         assertThat(lab.offered(2)).isEqualTo("b a fix");
     }

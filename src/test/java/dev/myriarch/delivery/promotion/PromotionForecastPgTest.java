@@ -8,7 +8,7 @@ import dev.myriarch.delivery.history.pg.HistoryStorePg;
 import dev.myriarch.delivery.preview.Preview;
 import dev.myriarch.delivery.recovery.plan.ActionPlanner;
 import dev.myriarch.delivery.recovery.plan.PromotionPlanner;
-import dev.myriarch.fleet.assignment.FleetRenderer.Verdict;
+import dev.myriarch.fleet.assignment.PinJudge.Verdict;
 import dev.myriarch.fleet.gitops.model.PromotionOrder.Wait;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.pg.CommitHistoryPg;

@@ -3,15 +3,11 @@ package dev.myriarch.delivery.promotion;
 import static dev.myriarch.delivery.promotion.PromotionLab.AFTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.history.HistoryReason;
-import dev.myriarch.delivery.history.RecordedHistories;
-import dev.myriarch.delivery.recovery.FleetReverts;
-import dev.myriarch.fleet.assignment.FleetRenderer.Verdict;
-import dev.myriarch.fleet.assignment.Pin;
-import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.lib.db.Jdbc;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,95 +24,82 @@ final class RemovedUpstreamPgTest {
     }
 
     @Test
-    void thePlanNamesThePinThatTheCommitThenRestoresOnce() {
+    void theHoldPausesTheChangeAlsoAfterAnotherCommit() {
         undoIn(AFTER, "staging");
-        assertThat(plansPin()).isFalse();
 
         lab.fleets.put("production", "");
-        assertThat(plansPin()).isTrue();
-        assertThat(pin()).isEmpty();
-
         commitWithoutChangeInProduction();
-        Pin restored = pin().orElseThrow();
         lab.other = "c";
         commitWithoutChangeInProduction();
-        assertThat(pin().map(Pin::id)).contains(restored.id());
-        assertThat(restorations()).hasSize(1);
+
+        assertThat(status()).isEqualTo(RolloutStatus.PAUSED);
     }
 
     @Test
-    void anUnpinOfTheRestoredPinOutlastsLaterCommits() {
+    void holdsTheChangeOfAPinThatEndedUnderAnEarlierRelease() {
         undoIn(AFTER, "staging");
+        lab.database.database().update("DELETE FROM change_holds", Jdbc.Binder.NONE);
+        lab.database.clock().advance(Duration.ofHours(1));
+        lab.pass();
+
         lab.fleets.put("production", "");
         commitWithoutChangeInProduction();
 
-        new FleetReverts(lab.database.fleetContext()).unpin("production", "user:1", "wanted");
-        lab.settle();
-        assertThat(lab.offered(2)).isEqualTo("b a a");
-
-        lab.other = "c";
-        assertThat(plansPin()).isFalse();
-        lab.commit();
-        assertThat(lab.offered(2)).isEqualTo("b c a");
-        assertThat(restorations()).hasSize(1);
+        assertThat(status()).isEqualTo(RolloutStatus.PAUSED);
     }
 
     @Test
-    void restoresThePinWithoutTheOneOfTwoUpstreamFleetsThatUndidTheChange() {
+    void holdsTheChangeWithoutTheOneOfTwoUpstreamFleetsThatUndidIt() {
         undoIn(AFTER_BOTH, "staging");
 
         lab.fleets.put("production", AFTER_QA);
-        assertThat(plansPin()).isTrue();
         commitWithoutChangeInProduction();
-        assertThat(pin()).isPresent();
-        assertThat(restorations()).hasSize(1);
+
+        assertThat(status()).isEqualTo(RolloutStatus.PAUSED);
     }
 
     @Test
-    void withholdsTheChangeWhileTwoUpstreamFleetsAreRemovedInTurn() {
+    void holdsTheChangeWhileTwoUpstreamFleetsAreRemovedInTurn() {
         undoIn(AFTER_BOTH, "staging", "qa");
 
         lab.fleets.put("production", AFTER_QA);
-        assertThat(plansPin()).isTrue();
         commitWithoutChangeInProduction();
-
         lab.fleets.put("production", "");
         commitWithoutChangeInProduction();
-        assertThat(pin()).isPresent();
-        assertThat(restorations()).hasSize(1);
+
+        assertThat(status()).isEqualTo(RolloutStatus.PAUSED);
     }
 
     @Test
-    void restoresThePinWhenAnotherFleetReplacesTheUpstreamFleet() {
+    void holdsTheChangeAfterItsSoakInAFleetThatReplacesTheUpstreamFleet() {
         undoIn(AFTER, "staging");
 
         lab.fleets.put("production", AFTER_QA);
-        assertThat(plansPin()).isTrue();
         commitWithoutChangeInProduction();
-        assertThat(pin()).isPresent();
+
+        assertThat(status()).isEqualTo(RolloutStatus.PAUSED);
     }
 
     @Test
-    void theStatusNamesThePinWhileTheUndoneChangeSoaksInTheNewUpstreamFleet() {
-        RecordedHistories histories = new RecordedHistories(lab.database);
+    void aJoiningHostGetsTheRevisionWithoutTheChange() {
         undoIn(AFTER, "staging");
-        assertThat(reason(histories)).isEqualTo("BLOCKED PROMOTION");
+        lab.fleets.put("production", "");
+        lab.commit();
 
-        lab.fleets.put("production", AFTER_QA);
-        String replaced = lab.commit();
-        assertThat(lab.stage(replaced)).startsWith("soaking");
-        assertThat(reason(histories)).isEqualTo("BLOCKED REVERTED");
+        lab.enroll(4, "production");
+
+        assertThat(lab.offered(4)).isEqualTo("a a a");
     }
 
     @Test
-    void restoresNoPinForARenamedUpstreamFleet() {
+    void aRenamedUpstreamFleetStillWithholdsTheChange() {
         undoIn(AFTER, "staging");
 
         lab.fleets.put("staging-2", lab.fleets.remove("staging"));
         lab.fleets.put("production", AFTER.replace("staging", "staging-2"));
-        assertThat(plansPin()).isFalse();
         commitWithoutChangeInProduction();
-        assertThat(restorations()).isEmpty();
+
+        assertThat(status()).isEqualTo(RolloutStatus.COMPLETED);
     }
 
     /** The change from a to b reaches all fleets, and is undone in these and in production. */
@@ -145,27 +128,12 @@ final class RemovedUpstreamPgTest {
         }
     }
 
-    private static String reason(RecordedHistories histories) {
-        histories.record();
-        HistoryReason reason =
-                histories.reader().read().status("production").reason().orElseThrow();
-        return reason.outlook() + " " + reason.code();
-    }
-
-    private boolean plansPin() {
-        var candidate = new Snapshot("planned", lab.repository().snapshot().objects());
-        return lab.database.previewer().of(candidate, _ -> Optional.empty()).pins().stream()
-                .filter(each -> each.pin().fleet().equals("production"))
-                .anyMatch(each -> each.isRestored() && each.verdict() instanceof Verdict.Stays);
-    }
-
-    private Optional<Pin> pin() {
-        return lab.database.fleetContext().pin("production");
-    }
-
-    private List<String> restorations() {
-        return lab.audit("fleet.revert").stream()
-                .filter(each -> each.startsWith("gitops "))
-                .toList();
+    private RolloutStatus status() {
+        return lab.database
+                .rollouts()
+                .newest("production", List.of(RolloutKind.CONFIG), 1)
+                .getFirst()
+                .state()
+                .status();
     }
 }

@@ -108,7 +108,7 @@ class FleetRevertsPgTest {
         Pin pin = revertRacing(() -> lab.act(OperatorAction.ABORT, "user:2"), writes);
 
         assertThat(writes).hasValue(2);
-        assertThat(reverts.requirePin("f").id()).isEqualTo(pin.id());
+        assertThat(reverts.planUnpin("f").pin().id()).isEqualTo(pin.id());
         lab.run();
         lab.finish();
         assertThat(lab.offers()).containsOnly("good");
@@ -122,7 +122,7 @@ class FleetRevertsPgTest {
                         () -> revertRacing(() -> lab.requestRevert("", true), new AtomicInteger()))
                 .hasMessageContaining("have changed meanwhile");
 
-        assertThat(reverts.requirePin("f").request().expedited()).isTrue();
+        assertThat(reverts.planUnpin("f").pin().request().expedited()).isTrue();
     }
 
     @Test
@@ -137,7 +137,7 @@ class FleetRevertsPgTest {
                         () -> reverts.revert(UuidV7.create(now), lab.active(), "f", plan, request))
                 .hasMessageContaining("have changed meanwhile");
 
-        assertThat(reverts.requirePin("f").request().expedited()).isTrue();
+        assertThat(reverts.planUnpin("f").pin().request().expedited()).isTrue();
     }
 
     /** Requests an ordinary revert, and runs {@code other} just before its first write. */
@@ -242,13 +242,13 @@ class FleetRevertsPgTest {
         lab.revert("", true);
         lab.finish();
 
-        reverts.unpin("f", "user:1", "false alarm");
+        reverts.unpin(reverts.planUnpin("f"), "user:1", "false alarm");
         lab.run();
         lab.apply();
 
         assertThat(lab.status()).isEqualTo(RolloutStatus.WAITING_APPROVAL);
         assertThat(lab.offers()).containsExactlyInAnyOrder("bad", "good", "good");
-        assertThatThrownBy(() -> reverts.unpin("f", "user:1", ""))
+        assertThatThrownBy(() -> reverts.unpin(reverts.planUnpin("f"), "user:1", ""))
                 .hasMessage("fleet f is not pinned");
     }
 

@@ -9,7 +9,7 @@ import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
-import dev.myriarch.fleet.assignment.FleetRenderer;
+import dev.myriarch.fleet.assignment.PinJudge;
 import dev.myriarch.fleet.assignment.RevisionChoice;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.cluster.BusEvent;
@@ -116,7 +116,7 @@ class RevertedChangePgTest {
                     assertThat(each.pin().fleet()).isEqualTo(last);
                     assertThat(each.verdict())
                             .isEqualTo(
-                                    new FleetRenderer.Verdict.Stays(
+                                    new PinJudge.Verdict.Stays(
                                             lab.pin().orElseThrow().reverted().remaining()));
                 });
         assertThat(fleet.fleetContext().revisions().pins()).containsOnlyKeys(last);
@@ -276,12 +276,7 @@ class RevertedChangePgTest {
         Snapshot judged = lab.active();
         fleet.activate("r5", lab.repository("fixed", ""));
 
-        new RevisionReconciler(
-                        fleet.fleetContext(),
-                        (_, _) -> false,
-                        (_, _) -> false,
-                        _ -> List.of(),
-                        _ -> {})
+        new RevisionReconciler(fleet.fleetContext(), (_, _) -> false, _ -> {})
                 .reconcilePins(judged);
 
         assertThat(lab.pin()).isEmpty();
@@ -293,17 +288,12 @@ class RevertedChangePgTest {
         lab.revert("", false);
         fleet.activate("r3", lab.repository("third", ""));
         assertThat(
-                        new RevisionReconciler(
-                                        fleet.fleetContext(),
-                                        (_, _) -> false,
-                                        (_, _) -> false,
-                                        _ -> List.of(),
-                                        _ -> {})
+                        new RevisionReconciler(fleet.fleetContext(), (_, _) -> false, _ -> {})
                                 .record(lab.active()))
                 .isTrue();
         fleet.activate("r4", lab.repository("fourth", ""));
 
-        new FleetReverts(fleet.fleetContext()).unpin("f", "user:1", "fixed");
+        Unpins.unpin(fleet.fleetContext(), "f", "user:1", "fixed");
 
         assertThat(fleet.fleetContext().revisions().store().keptRevisions()).contains("r3");
         lab.run();
@@ -503,8 +493,7 @@ class RevertedChangePgTest {
         List<BusEvent> events = new ArrayList<>();
         var _ = context.bus().subscribe("test", events::add);
 
-        new RevisionReconciler(context, (_, _) -> false, (_, _) -> false, _ -> List.of(), _ -> {})
-                .reconcilePins(lab.active());
+        new RevisionReconciler(context, (_, _) -> false, _ -> {}).reconcilePins(lab.active());
 
         assertThat(events).isEmpty();
     }
@@ -597,7 +586,7 @@ class RevertedChangePgTest {
         assertThat(plan.pins()).extracting(each -> each.pin().fleet()).containsOnly(rest, "g");
         assertThat(fleet.fleetContext().revisions().pins()).containsOnlyKeys(rest, "g");
 
-        new FleetReverts(fleet.fleetContext()).unpin("g", "user:eve", "");
+        Unpins.unpin(fleet.fleetContext(), "g", "user:eve", "");
         lab.run();
         lab.finish();
         lab.commit("r4", split);
@@ -1046,7 +1035,7 @@ class RevertedChangePgTest {
 
         lab.revert("", false);
         lab.finish();
-        new FleetReverts(fleet.fleetContext()).unpin("f", "user:eve", "");
+        Unpins.unpin(fleet.fleetContext(), "f", "user:eve", "");
         lab.run();
         lab.apply();
 
@@ -1083,7 +1072,7 @@ class RevertedChangePgTest {
         revertBad(TWO_PEOPLE);
         fleet.author(Optional.of("user:bob@example.com"));
         lab.commit("r3", "bad");
-        new FleetReverts(fleet.fleetContext()).unpin("f", by, "");
+        Unpins.unpin(fleet.fleetContext(), "f", by, "");
         lab.run();
         lab.apply();
     }

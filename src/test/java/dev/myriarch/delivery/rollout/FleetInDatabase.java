@@ -11,7 +11,6 @@ import dev.myriarch.delivery.promotion.pg.PendingPromotionEvents;
 import dev.myriarch.delivery.promotion.pg.PromotionStorePg;
 import dev.myriarch.delivery.promotion.upstream.AnalysisSoakWatches;
 import dev.myriarch.delivery.promotion.upstream.UpstreamObserver;
-import dev.myriarch.delivery.recovery.EndedPins;
 import dev.myriarch.delivery.recovery.FleetContext;
 import dev.myriarch.delivery.recovery.RevisionReconciler;
 import dev.myriarch.delivery.recovery.pg.RevertStorePg;
@@ -52,7 +51,6 @@ import dev.myriarch.fleet.assignment.HeldChanges;
 import dev.myriarch.fleet.assignment.KnownRejections;
 import dev.myriarch.fleet.assignment.MaskingComparer;
 import dev.myriarch.fleet.assignment.MovedAgents;
-import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.fleet.assignment.RevisionChoice;
 import dev.myriarch.fleet.assignment.StoppedChanges;
@@ -318,9 +316,7 @@ public final class FleetInDatabase implements AutoCloseable {
                         assignments,
                         revisions,
                         new RenderedConfigStorePg(database()),
-                        targets::version,
-                        (_, _) -> false,
-                        this::endedPins),
+                        targets::version),
                 promotions().forecast(new CommitHistoryPg(database())),
                 new Previewer.Rollouts(
                         new RolloutViewsPg(database()),
@@ -345,6 +341,7 @@ public final class FleetInDatabase implements AutoCloseable {
         return new FleetContext(
                 cache,
                 new FleetRenderer(agents, cache),
+                new HeldChanges(agents, cache, new RenderedConfigStorePg(database())),
                 new RevertStorePg(database()),
                 rollouts(),
                 new RequestedRollouts(runner.planning(), new RolloutViewsPg(database()), clock),
@@ -447,8 +444,6 @@ public final class FleetInDatabase implements AutoCloseable {
                             new RevisionReconciler(
                                     fleetContext(),
                                     new WithdrawnPromotions(promotionStore())::include,
-                                    (_, _) -> false,
-                                    this::endedPins,
                                     assignment::reassign);
                     Snapshot promoted =
                             promotions()
@@ -659,11 +654,5 @@ public final class FleetInDatabase implements AutoCloseable {
 
     private ConfigHash desired(int number) {
         return assignment(number).desired().orElseThrow();
-    }
-
-    private List<Pin> endedPins(Snapshot commit) {
-        FleetContext context = fleetContext();
-        return new EndedPins(context.revisions().store(), context.renderer(), promotionStore())
-                .neededBy(commit);
     }
 }

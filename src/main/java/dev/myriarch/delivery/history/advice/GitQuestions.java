@@ -13,6 +13,7 @@ import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.lib.base.output.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,6 +21,17 @@ import java.util.stream.Stream;
  * The next step when Git needs a repair: after an undo or a rollback, or while it is blocked. Pure.
  */
 final class GitQuestions {
+
+    private static final Map<Fact, String> UNPIN_CONDITIONS =
+            Map.of(
+                    Fact.REPLACED_BEFORE_UNDO,
+                    "the fault is fixed by the later commits",
+                    Fact.OTHER_UNDO,
+                    "the other undone change is wanted",
+                    Fact.ROLLED_BACK_FIX,
+                    "the fix that was rolled back is right",
+                    Fact.LOST_MASKING,
+                    "the change of masking is intended");
 
     private GitQuestions() {}
 
@@ -65,30 +77,82 @@ final class GitQuestions {
         if (promoted.isEmpty() && !waiting.isEmpty() && (inGit.isEmpty() || isBlocked(waiting))) {
             return at.stepFor(waiting.getLast().status().reason());
         }
+        if (at.reason().has(Fact.FIX_AWAITS_PROMOTION) && !waiting.isEmpty()) {
+            return at.stepFor(waiting.getLast().status().reason());
+        }
         Optional<String> undone = at.reason().circumstances().undoneCommit();
-        Optional<OwnCommit> chosen =
-                undone.flatMap(prefix ->
-                        inGit.stream().filter(each -> each.sha().startsWith(prefix)).findFirst());
-        boolean isGone = inGit.isEmpty() || (chosen.isEmpty() && undone.isPresent());
-        List<OwnCommit> suspects = isGone ? List.of() : chosen.map(List::of).orElse(inGit);
-        List<NextAnswer> answers = new ArrayList<>();
-        ofPinnedFix(at).ifPresent(answers::add);
-        awaitFix(at, "wait for its promotion; if the pin is still there then, unpin")
-                .ifPresent(answers::add);
-        // Only the operator knows whether a later commit is the fix.
+        return undone.isPresent() ? ofUndo(at, inGit, undone.get()) : ofRevert(at, inGit);
+    }
+
+    /** The operator has named the bad commit, and the leader knows whether Git still has it. */
+    private static NextStep ofUndo(Situation at, List<OwnCommit> inGit, String undone) {
+        List<OwnCommit> bad = inGit.stream().filter(each -> each.sha().startsWith(undone)).toList();
+        Optional<NextAnswer> unpin = unpinAfterRepair(at, inGit);
+        if (unpin.isPresent()) {
+            String otherwise =
+                    at.reason().has(Fact.LOST_MASKING)
+                            ? "commit a fix that keeps the masking"
+                            : "commit a fix, and push";
+            return NextStep.of(
+                    at.problem(titleOfPin(at.commits(), List.of()), false, List.of()),
+                    List.of(unpin.get(), at.plain(Kind.FIX, otherwise).onlyIf("it is not")),
+                    _ -> false);
+        }
+        Optional<NextAnswer> repair =
+                at.undoInGit(bad)
+                        .filter(_ -> bad.stream().noneMatch(at.commits()::overwritesUnfinished));
+        // Only the operator knows whether a commit that keeps a part of the change is the fix.
+        List<NextAnswer> answers = laterFixes(at);
+        String unfixed = answers.isEmpty() ? "" : "there is no fix yet, and ";
+        repair.ifPresent(each -> answers.add(each.onlyIf(unfixed + allBad(bad))));
+        if (repair.isEmpty() || !isOwnSingleCommit(at, bad)) {
+            answers.add(
+                    fix(at, bad, "")
+                            .onlyIf(
+                                    bad.isEmpty()
+                                            ? "the fault is still in Git"
+                                            : unfixed + "you can correct the fault"));
+        }
+        return NextStep.of(
+                at.problem(titleOfPin(at.commits(), bad), false, bad),
+                answers,
+                each -> each.isRepair() && !bad.isEmpty());
+    }
+
+    /** Empty unless Git has no setting of the undone commit, and only a question keeps the pin. */
+    private static Optional<NextAnswer> unpinAfterRepair(Situation at, List<OwnCommit> inGit) {
+        Optional<OwnCommit> newest =
+                Stream.concat(possibleFixes(at, Code.PINNED).stream(), inGit.stream()).findFirst();
+        return UNPIN_CONDITIONS.entrySet().stream()
+                .filter(each -> at.reason().has(each.getKey()))
+                .findFirst()
+                .flatMap(each ->
+                        newest.map(commit ->
+                                deliver(at, commit).about(commit).onlyIf(each.getValue())));
+    }
+
+    /** After {@code fleet revert}, any of the commits that it took back may be the bad one. */
+    private static NextStep ofRevert(Situation at, List<OwnCommit> inGit) {
+        List<NextAnswer> answers = laterFixes(at);
         boolean mayBeFixed = !answers.isEmpty();
-        if (mayBeFixed && isGone) {
-            // Git has reverted the undone commit; nothing is known against those that went with it.
-            answers.add(fix(at, List.of(), thenUnpin(at)).onlyIf("the fault is still in Git"));
+        if (mayBeFixed && inGit.isEmpty()) {
+            answers.add(fix(at, List.of(), "").onlyIf("the fault is still in Git"));
         } else {
             String unfixed = mayBeFixed ? "there is no fix yet, and " : "";
-            repairsAfterUndo(at, inGit, chosen, mayBeFixed)
+            repairsAfterRevert(at, inGit, mayBeFixed)
                     .forEach(each -> answers.add(each.onlyIf(unfixed + each.when())));
         }
         return NextStep.of(
-                at.problem(titleOfPin(commits, suspects), false, suspects),
+                at.problem(titleOfPin(at.commits(), inGit), false, inGit),
                 answers,
-                _ -> !mayBeFixed && suspects.size() == 1);
+                _ -> !mayBeFixed && inGit.size() == 1);
+    }
+
+    private static List<NextAnswer> laterFixes(Situation at) {
+        List<NextAnswer> answers = new ArrayList<>();
+        ofPinnedFix(at).ifPresent(answers::add);
+        awaitFix(at, "wait for its promotion").ifPresent(answers::add);
+        return answers;
     }
 
     /** Any later commit of the fleet may have removed the change from Git, whatever its subject. */
@@ -112,24 +176,22 @@ final class GitQuestions {
                                 .onlyIf(Situation.names(later) + " fixes the fault"));
     }
 
-    private static List<NextAnswer> repairsAfterUndo(
-            Situation at, List<OwnCommit> inGit, Optional<OwnCommit> chosen, boolean mayBeFixed) {
+    private static List<NextAnswer> repairsAfterRevert(
+            Situation at, List<OwnCommit> inGit, boolean mayBeFixed) {
         Optional<NextAnswer> revert = at.gitRevert(inGit);
         if (!mayBeFixed && revert.isPresent() && isOwnSingleCommit(at, inGit)) {
             return List.of(revert.get());
         }
         List<NextAnswer> answers = new ArrayList<>();
-        List<OwnCommit> suspects = chosen.map(List::of).orElse(inGit);
         if (inGit.size() > 1) {
-            for (OwnCommit suspect : suspects.reversed()) {
+            for (OwnCommit suspect : inGit.reversed()) {
                 String condition = "only %s is bad".formatted(suspect.headline());
                 revertAlone(at, suspect)
-                        .or(() -> chosen.map(each -> undoByEdit(at, each)))
                         .ifPresent(each -> answers.add(each.about(suspect).onlyIf(condition)));
             }
         }
         revert.ifPresent(each -> answers.add(each.onlyIf(allBad(inGit))));
-        answers.add(fix(at, suspects, thenUnpin(at)).onlyIf("you can correct the fault"));
+        answers.add(fix(at, inGit, "").onlyIf("you can correct the fault"));
         return List.copyOf(answers);
     }
 
@@ -144,8 +206,7 @@ final class GitQuestions {
                         Kind.FIX,
                         "commit another change of the fleet's configuration, because an unpin alone does not repeat the rolled-back rollout of "
                                 + fix.label()
-                                + "; resume the new rollout if it starts paused"
-                                + thenUnpin(at))
+                                + "; resume the new rollout if it starts paused")
                 : at.onFleet(
                         Kind.UNPIN,
                         "unpin",
@@ -165,18 +226,6 @@ final class GitQuestions {
                 .findFirst()
                 .filter(_ -> !commits.isUndo(commit) && !commits.overwritesUnfinished(commit))
                 .map(part -> at.of(part, Kind.GIT_REVERT));
-    }
-
-    private static String thenUnpin(Situation at) {
-        boolean hasUpstreams =
-                at.view().fleet(at.fleet()).filter(each -> !each.upstreams().isEmpty()).isPresent();
-        return "; if that does not end the pin, unpin"
-                + (hasUpstreams ? " after its promotion" : "");
-    }
-
-    private static NextAnswer undoByEdit(Situation at, OwnCommit commit) {
-        return at.plain(
-                Kind.FIX, "commit an edit that undoes " + commit.headline() + thenUnpin(at));
     }
 
     /**

@@ -19,8 +19,8 @@ import dev.myriarch.delivery.rollout.api.RolloutBodies;
 import dev.myriarch.delivery.rollout.api.RolloutChanges;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
 import dev.myriarch.fleet.assignment.AssignmentDryRun;
-import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.assignment.PinJudge;
 import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.gitops.api.GitopsBodies;
@@ -224,7 +224,7 @@ public record PlanBodies(
         Optional<String> label = Optional.of(labels.apply(pin.fleet(), pin.revision()));
         Optional<String> undone = pin.request().undoneCommit();
         return switch (outcome.verdict()) {
-            case FleetRenderer.Verdict.Ends _ ->
+            case PinJudge.Verdict.Ends _ ->
                     GitOpsPlanPinDto.withFleet(pin.fleet())
                             .revision(pin.revision())
                             .label(label)
@@ -233,7 +233,7 @@ public record PlanBodies(
                             .waitingAgents(Optional.empty())
                             .appliesAgain(Optional.empty())
                             .undoneCommit(undone);
-            case FleetRenderer.Verdict.Stays(List<String> remaining) ->
+            case PinJudge.Verdict.Stays(List<String> remaining) ->
                     GitOpsPlanPinDto.withFleet(pin.fleet())
                             .revision(pin.revision())
                             .label(label)

@@ -95,7 +95,10 @@ public record CommitActionRunner(
             if (change instanceof FleetAction.Revert revert) {
                 reverts.add(
                         new FleetReverts.Planned(
-                                UuidV7.create(now), revert.fleet(), revert.revert()));
+                                UuidV7.create(now),
+                                revert.fleet(),
+                                revert.revert(),
+                                revert.held()));
             }
         }
         if (reverts.isEmpty()) {

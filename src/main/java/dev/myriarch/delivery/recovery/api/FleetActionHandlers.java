@@ -179,7 +179,7 @@ public final class FleetActionHandlers {
 
     private ApiResponse showUnpinPlan(ApiRequest request) {
         RequestedFleet found = RequestedFleet.of(snapshot, request);
-        ActionPlan plan = renderings.take(unpinPlan(found));
+        ActionPlan plan = renderings.take(unpinPlan(found, reverts.planUnpin(found.name())));
         return ApiResponse.json(
                 bodies.actions().plan(plan, plan.id(), unpinRefusal(found).orElse("")).toValue());
     }
@@ -192,9 +192,9 @@ public final class FleetActionHandlers {
                                 .formatted(upstream, found.name()));
     }
 
-    private Function<BooleanSupplier, ActionPlan> unpinPlan(RequestedFleet found) {
-        Pin pin = reverts.requirePin(found.name());
-        return isOver -> planner.unpin(found.active(), found.fleet(), pin, isOver);
+    private Function<BooleanSupplier, ActionPlan> unpinPlan(
+            RequestedFleet found, FleetReverts.Unpin unpin) {
+        return isOver -> planner.unpin(found.active(), found.fleet(), unpin, isOver);
     }
 
     private ApiResponse unpin(ApiRequest request) throws IOException {
@@ -203,7 +203,8 @@ public final class FleetActionHandlers {
                 UnpinFleetRequestDto.read(
                         request.body().length == 0 ? Value.emptyMapping() : request.json());
         RequestedFleet found = RequestedFleet.of(snapshot, request);
-        ActionPlan plan = renderings.takeOrExpire(unpinPlan(found));
+        FleetReverts.Unpin unpin = reverts.planUnpin(found.name());
+        ActionPlan plan = renderings.takeOrExpire(unpinPlan(found, unpin));
         Optional<String> refusal = unpinRefusal(found);
         if (refusal.isPresent()) {
             throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, refusal.get());
@@ -211,10 +212,10 @@ public final class FleetActionHandlers {
         ActionChecks.requireShown(body.planId().orElse(""), plan.id());
         new ActionConsents(context, found.active(), caller)
                 .take(List.of(plan), RolloutPurpose.CHANGE, body.allowUnmasked().orElse(false));
-        Pin pin = reverts.unpin(found.name(), caller.reference(), body.reason().orElse("").strip());
+        reverts.unpin(unpin, caller.reference(), body.reason().orElse("").strip());
         return result(
                 "fleet %s follows revision %s again, under its policy%s"
-                        .formatted(pin.fleet(), plan.revisionName(), plan.consequences()),
+                        .formatted(found.name(), plan.revisionName(), plan.consequences()),
                 Optional.empty(),
                 Optional.empty(),
                 unseen(plan, body.planId().isPresent()));

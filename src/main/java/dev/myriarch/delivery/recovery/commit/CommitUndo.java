@@ -10,6 +10,9 @@ import dev.myriarch.delivery.recovery.plan.PinPlanner;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.fleet.assignment.AssignmentHistory;
+import dev.myriarch.fleet.assignment.ChangeHold;
+import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.GitRevertGuard;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.CommitLog;
@@ -23,6 +26,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Chooses the revert that takes a commit out of a fleet. Stores nothing. Thread-safe. */
 public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
@@ -108,11 +113,43 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
         return new FleetAction.Revert(
                 fleet,
                 revert,
+                around(active, commits, commit),
                 new PinPlanner(planner).revert(active, fleet, revert, isExpedited, notes),
                 revert.replaces()
                         // Where no agent has to change, nothing is faster.
                         .filter(_ -> revert.diff().changed() > 0 || !revert.diff().complete())
                         .filter(id -> canRollBack(id, commits, commit.commit())));
+    }
+
+    /**
+     * The revisions before and after the sync that brought the commit. For one whose files are gone
+     * it takes the nearest kept one, which holds more.
+     */
+    private Optional<ChangeHold.Revisions> around(
+            Snapshot active, FleetCommits commits, AppliedCommit commit) {
+        List<String> syncs = commits.log().syncs().stream().map(CommitLog.Sync::revision).toList();
+        int index = Math.max(0, syncs.indexOf(commit.revision()));
+        Set<String> kept = planner.context().revisions().store().keptRevisions();
+        AssignmentHistory history = planner.context().revisions().before(active);
+        String[] names =
+                Stream.concat(
+                                Stream.of(commits.fleet()),
+                                history.of(commits.fleet()).entries().reversed().stream()
+                                        .map(FleetRevisions.Entry::declaredAs))
+                        .toArray(String[]::new);
+        Function<List<String>, Optional<ChangeHold.Revision>> nearest =
+                revisions ->
+                        revisions.stream()
+                                .filter(kept::contains)
+                                .findFirst()
+                                .flatMap(each -> history.source(each, names))
+                                .map(each ->
+                                        new ChangeHold.Revision(
+                                                each.revision().revision(), each.fleet().name()));
+        return nearest.apply(syncs.subList(0, index).reversed())
+                .flatMap(before ->
+                        nearest.apply(syncs.subList(index, syncs.size()))
+                                .map(after -> new ChangeHold.Revisions(before, after)));
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.myriarch.delivery.recovery.plan.ActionPlan;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.marks.RolloutMarks;
+import dev.myriarch.fleet.assignment.ChangeHold;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.lib.base.Plural;
 import java.util.List;
@@ -39,9 +40,15 @@ public sealed interface FleetAction {
     }
 
     /**
+     * @param held the revisions around the commit; empty if their files are gone
      * @param rollback an unfinished rollout whose rollback also takes the commit back
      */
-    record Revert(String fleet, RevertPlan revert, ActionPlan plan, Optional<RolloutId> rollback)
+    record Revert(
+            String fleet,
+            RevertPlan revert,
+            Optional<ChangeHold.Revisions> held,
+            ActionPlan plan,
+            Optional<RolloutId> rollback)
             implements Change {
         @Override
         public String summary() {

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.recovery.plan;
 
+import dev.myriarch.fleet.assignment.ChangeHold;
 import dev.myriarch.fleet.gitops.model.CommitLog;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.FleetEffects.Part;
@@ -48,6 +49,14 @@ public record FleetCommits(
     private Predicate<FleetCommit> isRevertedBy(FleetCommit revert) {
         String exact = log.revertedBy(revert).orElse("");
         return each -> each.sha().equals(exact) || revert.isNamedRevertOf(each);
+    }
+
+    /** Whether the commit lies between the revisions of the hold, or the log cannot tell. */
+    boolean isHeld(FleetCommit commit, ChangeHold hold) {
+        return !(hold.subject() instanceof ChangeHold.Revisions(var lastGood, var stopped))
+                || (!of(lastGood.id()).contains(commit)
+                        && log.commitsOf(fleet, parts, stopped.id()).stream()
+                                .allMatch(all -> all.contains(commit)));
     }
 
     public boolean isKnown() {

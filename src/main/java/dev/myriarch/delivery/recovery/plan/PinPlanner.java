@@ -1,19 +1,22 @@
 package dev.myriarch.delivery.recovery.plan;
 
 import dev.myriarch.delivery.recovery.FleetDiff;
+import dev.myriarch.delivery.recovery.FleetReverts;
 import dev.myriarch.delivery.recovery.RevertPlan;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
-import dev.myriarch.fleet.assignment.FleetRenderer;
-import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.ChangeHold;
 import dev.myriarch.fleet.assignment.FleetSource;
+import dev.myriarch.fleet.assignment.HeldChanges;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.names.HotfixId;
+import dev.myriarch.platform.domain.ConfigHash;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +24,8 @@ import java.util.function.BooleanSupplier;
 
 /** Plans the revert that pins a fleet, and the unpin. Thread-safe. */
 public record PinPlanner(ActionPlanner planner) {
+    private static final int MAX_COMPARED_CHANGES = 10;
+
     /**
      * @param revert must have a target
      * @param notes further warnings
@@ -55,6 +60,11 @@ public record PinPlanner(ActionPlanner planner) {
                                 "the undo drops hotfix %s, and can drop a version that it sets; later commits wait until you revert it in Git too"
                                         .formatted(fix)));
         lossAfterRestore(active, fleet, to).ifPresent(warnings::add);
+        passedHolds(active, fleet, revert.diff())
+                .forEach(hold ->
+                        warnings.add(
+                                "the undo brings back a held change, whose hold stays: "
+                                        + text(active, fleet, hold)));
         return planner.plan(
                 active,
                 new ActionTarget(
@@ -69,12 +79,46 @@ public record PinPlanner(ActionPlanner planner) {
                         warnings));
     }
 
+    /** It compares only the most common changes, so that it does not delay the undo. */
+    private List<ChangeHold> passedHolds(Snapshot active, String fleet, FleetDiff diff) {
+        Map<ConfigHash, byte[]> texts = new HashMap<>();
+        diff.configs().forEach((hash, config) -> texts.put(hash, config.body()));
+        List<HeldChanges.Move> moves =
+                diff.changes().stream()
+                        .limit(MAX_COMPARED_CHANGES)
+                        .map(each ->
+                                new HeldChanges.Move(
+                                        each.example(),
+                                        Optional.of(each.refs().from())
+                                                .filter(from -> !from.isEmpty())
+                                                .map(ConfigHash::new),
+                                        new ConfigHash(each.refs().to())))
+                        .toList();
+        return planner
+                .context()
+                .holds()
+                .with(texts)
+                .compare(active, fleet, moves, HeldChanges.Extent.ANY)
+                .stream()
+                .map(HeldChanges.Held::hold)
+                .toList();
+    }
+
+    /** The caller may not see the fleet of a hold that a moved host has brought. */
+    private String text(Snapshot active, String fleet, ChangeHold hold) {
+        return planner.context().revisions().before(active).of(fleet).wasNamed(hold.fleet())
+                ? planner.labels().ofHold(fleet, hold)
+                : "a change that was stopped in another fleet";
+    }
+
     /**
      * A fleet with upstream fleets gets its promoted revision, which can be older than Git's head.
      *
      * @param isOver ends the comparison of a large fleet
      */
-    public ActionPlan unpin(Snapshot active, Fleet fleet, Pin pin, BooleanSupplier isOver) {
+    public ActionPlan unpin(
+            Snapshot active, Fleet fleet, FleetReverts.Unpin unpin, BooleanSupplier isOver) {
+        Pin pin = unpin.pin();
         String to = active.revisionOf(fleet.name());
         AssignmentHistory stored = planner.context().revisions().before(active);
         Optional<FleetSource> source =
@@ -84,37 +128,25 @@ public record PinPlanner(ActionPlanner planner) {
         FleetCommits commits =
                 planner.commits(active, fleet.name(), ActionPlanner.CONFIG, to, active.revision());
         CommitDelta delta = commits.from(pin.revision()).to(to);
-        // An edit that the reverted revision already had is no fix: the fault was seen with it.
-        Optional<FleetSource> reverted =
-                stored.source(pin.reverted().revision(), pin.reverted().declaredAs());
+        // A leader of release 0.7.0 writes no hold.
+        boolean hasHold =
+                planner.context().holds().store().all().stream().anyMatch(each -> each.isOf(pin));
         List<FleetCommit> restored =
                 delta.restored().stream()
                         .filter(commit ->
-                                source.isEmpty()
-                                        || reverted.isEmpty()
-                                        || isFixed(commit, commits, stored, reverted.get(), isOver)
-                                        // Check this last, so that after a timeout the commit
-                                        // counts as not fixed.
-                                        || !isFixed(commit, commits, stored, source.get(), isOver))
+                                !hasHold
+                                        || unpin.releases().stream()
+                                                .anyMatch(hold -> commits.isHeld(commit, hold)))
                         .toList();
+        List<FleetCommit> others =
+                delta.restored().stream().filter(each -> !restored.contains(each)).toList();
         List<FleetCommit> waiting = commits.from(to).to(active.revision()).gains();
         List<String> warnings = new ArrayList<>();
-        List<FleetCommit> fixed =
-                delta.restored().stream().filter(each -> !restored.contains(each)).toList();
-        if (!fixed.isEmpty() && !restored.isEmpty()) {
-            warnings.add(
-                    "no setting of %s comes back, because later commits revert or replace them all"
-                            .formatted(CommitDelta.titles(fixed)));
-        }
-        boolean isRepaired =
-                delta.isKnown()
-                        && areOnlyLaterCommits(
-                                restored, pin, commits.of(to), stored.of(fleet.name()));
-        if (isRepaired) {
-            warnings.add(
-                    "this brings back what was only undone together with an earlier commit: "
-                            + CommitDelta.titles(restored));
-        }
+        unpin.releases()
+                .forEach(hold ->
+                        warnings.add(
+                                "the unpin releases the hold of "
+                                        + text(active, fleet.name(), hold)));
         if (!waiting.isEmpty()) {
             warnings.add(
                     "the fleet gets its promoted revision, without what still awaits promotion: %s; if that has the fix, unpin after its promotion"
@@ -140,83 +172,12 @@ public record PinPlanner(ActionPlanner planner) {
                 new ActionTarget(
                         fleet.name(),
                         Optional.of(to).filter(each -> !each.isEmpty()),
-                        delta.withoutRevertedGains(fixed)
-                                .withRestored(isRepaired ? List.of() : restored),
+                        delta.withoutRevertedGains(others).withRestored(restored),
                         source.map(each -> planner.diff(fleet, each, isOver))
                                 .orElse(FleetDiff.NONE),
                         List.of(),
                         ActionDelays.ofCommit(planner.context(), active, fleet),
                         warnings));
-    }
-
-    /**
-     * Whether the restored commits were only taken back because they follow the one that the
-     * operator undid. A second revert, or a failure between the pinned revision and the undo, may
-     * be about them.
-     */
-    static boolean areOnlyLaterCommits(
-            List<FleetCommit> restored, Pin pin, List<FleetCommit> all, FleetRevisions own) {
-        List<FleetCommit> later =
-                pin.request().undoneCommit().stream()
-                        .flatMap(undone ->
-                                all.stream()
-                                        .dropWhile(each -> !each.sha().startsWith(undone))
-                                        .skip(1))
-                        .toList();
-        boolean hasFailure =
-                own.entries().reversed().stream()
-                        .dropWhile(each -> pin.isSuspended() && !each.byRevert())
-                        .toList()
-                        .reversed()
-                        .stream()
-                        .dropWhile(each -> !each.revision().equals(pin.revision()))
-                        .anyMatch(each ->
-                                each.state() == FleetRevisions.State.FAILING
-                                        || each.state() == FleetRevisions.State.STOPPED
-                                        || !own.marksOn(each.revision()).isEmpty());
-        return !restored.isEmpty()
-                && later.containsAll(restored)
-                && pin.reverted().at().equals(pin.request().at())
-                && !hasFailure;
-    }
-
-    /**
-     * Whether no agent would get a setting of the rollout that brought the commit. The commit log
-     * recognizes neither a correction, nor a {@code git revert} behind another edit of the file.
-     */
-    boolean isFixed(
-            FleetCommit commit,
-            FleetCommits commits,
-            AssignmentHistory history,
-            FleetSource next,
-            BooleanSupplier isOver) {
-        List<FleetRevisions.Entry> entries = history.of(commits.fleet()).entries();
-        int first =
-                (int)
-                        entries.stream()
-                                .takeWhile(each -> !commits.of(each.revision()).contains(commit))
-                                .count();
-        if (first == 0 || first == entries.size()) {
-            return false;
-        }
-        List<FleetSource> change =
-                entries.subList(first - 1, first + 1).stream()
-                        .filter(each -> commits.log().isCompleteSince(each.revision()))
-                        .flatMap(
-                                each -> history.source(each.revision(), each.declaredAs()).stream())
-                        .toList();
-        if (change.size() < 2) {
-            return false;
-        }
-        FleetRenderer renderer = planner.context().renderer();
-        FleetRenderer.Verdict verdict =
-                renderer.compare(
-                        change.getFirst(),
-                        change.getLast(),
-                        next,
-                        change.getLast().fleet().name(),
-                        renderer.members(commits.fleet()).takeWhile(_ -> !isOver.getAsBoolean()));
-        return verdict instanceof FleetRenderer.Verdict.Ends && !isOver.getAsBoolean();
     }
 
     /** Names the commits in Git that the fleet's record lacks, but that its hosts may run. */

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -29,6 +30,7 @@ public final class HoldReconciler {
     private final HeldChanges changes;
     private final RevisionCache revisions;
     private final RolloutStore rollouts;
+    private final RolloutRunner.Withdrawals withdrawals;
     private final InstantSource clock;
 
     /** The active revision and that of each fleet at the last comparison; it only saves work. */
@@ -40,6 +42,7 @@ public final class HoldReconciler {
         this.changes = stores.holds();
         this.revisions = stores.revisions();
         this.rollouts = stores.rollouts();
+        this.withdrawals = stores.withdrawals();
         this.clock = clock;
     }
 
@@ -49,10 +52,11 @@ public final class HoldReconciler {
     public void reconcile(Snapshot active) {
         ChangeHoldStore store = changes.store();
         Instant now = clock.instant();
-        convertPins(store);
+        boolean isDue = !now.isBefore(dueAt);
+        convertPins(store, isDue);
         List<String> followed = new ArrayList<>(List.of(active.revision()));
         active.fleets().forEach(fleet -> followed.add(active.revisionOf(fleet.name())));
-        boolean isDue = !now.isBefore(dueAt);
+
         boolean hasChanged = isDue || !followed.equals(compared);
         List<ChangeHold> holds =
                 store.open().stream()
@@ -99,17 +103,25 @@ public final class HoldReconciler {
         return matches;
     }
 
-    /** A replica of release 0.7.0 stores only the pin of an undo. */
-    private void convertPins(ChangeHoldStore store) {
-        List<Pin> pins = revisions.pins().values().stream().filter(Pin::stands).toList();
+    /**
+     * A replica of release 0.7.0 stores only the pin of an undo.
+     *
+     * @param withEnded also a pin that has ended because the promotion of its change is withdrawn;
+     *     a commit that removes the upstream fleet would bring that change back
+     */
+    private void convertPins(ChangeHoldStore store, boolean withEnded) {
+        List<Pin> pins =
+                new ArrayList<>(revisions.pins().values().stream().filter(Pin::stands).toList());
+        if (withEnded) {
+            revisions.store().pinsEndedByGit().stream()
+                    .filter(pin ->
+                            withdrawals.includeAny(pin.fleet(), Set.of(pin.reverted().revision())))
+                    .forEach(pins::add);
+        }
         List<ChangeHold> known = pins.isEmpty() ? List.of() : store.all();
         for (Pin pin : pins) {
             Pin.Request request = pin.request();
-            if (known.stream()
-                    .map(ChangeHold::stop)
-                    .noneMatch(stop ->
-                            stop.kind() == ChangeHold.Kind.UNDO
-                                    && stop.at().equals(request.at()))) {
+            if (known.stream().noneMatch(each -> each.isOf(pin))) {
                 var change =
                         new ChangeHold.Revisions(
                                 new ChangeHold.Revision(pin.revision(), pin.declaredAs()),

@@ -1,7 +1,6 @@
 package dev.myriarch.fleet.assignment.pg;
 
 import dev.myriarch.fleet.agent.pg.RestoredOfferSql;
-import dev.myriarch.fleet.assignment.ChangeHold;
 import dev.myriarch.fleet.assignment.ChangeHoldStore;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Pin;
@@ -237,7 +236,11 @@ public final class RevisionStorePg implements RevisionStore {
 
     @Override
     public boolean write(
-            State read, List<FleetRevisions> changed, List<AuditEvent> records, Instant now) {
+            State read,
+            List<FleetRevisions> changed,
+            Consumer<ChangeHoldStore> holds,
+            List<AuditEvent> records,
+            Instant now) {
         List<String> names = changed.stream().map(FleetRevisions::fleet).toList();
         String actor = records.isEmpty() ? "" : records.getFirst().actor();
         return database.inTransaction(transaction -> {
@@ -257,15 +260,7 @@ public final class RevisionStorePg implements RevisionStore {
                             .filter(pin -> !pin.equals(pins.get(pin.fleet())))
                             .toList();
             changedPins.forEach(pin -> FleetRevisionsPg.write(transaction, pin, actor, now));
-            if (!actor.equals("gitops")) {
-                for (Pin pin : changedPins) {
-                    releaseIfUnpinned(
-                            transaction,
-                            read.of(pin.fleet()),
-                            pin,
-                            new ChangeHold.Release(actor, now));
-                }
-            }
+            holds.accept(new ChangeHoldsPg(transaction));
             KeptRevisionsPg.keepApplied(transaction, read.revision());
             // A pin can change while the leader still plans the revision before the applied one.
             if (changedPins.isEmpty()) {
@@ -274,22 +269,6 @@ public final class RevisionStorePg implements RevisionStore {
             records.forEach(audit.apply(transaction)::record);
             return true;
         });
-    }
-
-    /** An unpin releases the holds of the undos that the pin stood for. */
-    private static void releaseIfUnpinned(
-            Jdbc transaction, FleetRevisions fleet, Pin pin, ChangeHold.Release release) {
-        if (pin.state() != Pin.State.RELEASING) {
-            return;
-        }
-        ChangeHoldStore holds = new ChangeHoldsPg(transaction);
-        for (ChangeHold hold : holds.open()) {
-            if (hold.stop().kind() == ChangeHold.Kind.UNDO
-                    && fleet.wasNamed(hold.fleet())
-                    && !hold.stop().at().isBefore(pin.reverted().at())) {
-                boolean _ = holds.release(hold.id(), release);
-            }
-        }
     }
 
     @Override

@@ -48,8 +48,6 @@ class PlanCostPgTest {
                     new RevisionReconciler(
                             server.fleetContext(TestRevisions.cache(database, server.clock())),
                             (_, _) -> false,
-                            (_, _) -> false,
-                            _ -> List.of(),
                             _ -> {});
             assertThat(revisions.record(server.snapshot().current().orElseThrow())).isTrue();
             server.replica(database).configPlans().plan();

@@ -7,7 +7,6 @@ import dev.myriarch.fleet.assignment.TestRevisions;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -47,8 +46,6 @@ final class Assignments {
                 new RevisionReconciler(
                         world.services().context(),
                         (_, _) -> false,
-                        (_, _) -> false,
-                        _ -> List.of(),
                         ids -> ids.forEach(this::evaluate));
         Optional<Snapshot> active =
                 pending > 0

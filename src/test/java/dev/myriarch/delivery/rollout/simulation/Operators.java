@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.simulation;
 import dev.myriarch.delivery.recovery.FleetRestarts;
 import dev.myriarch.delivery.recovery.FleetReverts;
 import dev.myriarch.delivery.recovery.RevertPlan;
+import dev.myriarch.delivery.recovery.Unpins;
 import dev.myriarch.delivery.rollout.KeptRollout;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
@@ -76,8 +77,11 @@ final class Operators {
                                                                 .find(each.revision())
                                                                 .spec(team))));
                 case 5, 6 ->
-                        new FleetReverts(world.services().context())
-                                .unpin(fleet, any(chance).reference(), "wanted");
+                        Unpins.unpin(
+                                world.services().context(),
+                                fleet,
+                                any(chance).reference(),
+                                "wanted");
                 case 7, 14, 15, 16, 17, 18 -> revert(fleet, chance);
                 case 8, 19, 20 -> restart(fleet, chance);
                 default -> approve(chance);
@@ -92,8 +96,7 @@ final class Operators {
         String fleet = world.git().fleets().getFirst();
         try {
             if (world.revisions().holding(fleet).isPresent() && chance.percent(30)) {
-                new FleetReverts(world.services().context())
-                        .unpin(fleet, any(chance).reference(), "wanted");
+                Unpins.unpin(world.services().context(), fleet, any(chance).reference(), "wanted");
             } else if (chance.percent(5)) {
                 revert(fleet, chance);
             }

@@ -89,6 +89,7 @@ record Services(
                 new FleetContext(
                         revisions,
                         new FleetRenderer(agents, revisions),
+                        new HeldChanges(agents, revisions, stores::config),
                         stores,
                         rollouts,
                         new RequestedRollouts(runner.planning(), views, world::now),

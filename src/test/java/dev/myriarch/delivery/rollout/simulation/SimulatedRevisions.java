@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -140,7 +141,7 @@ final class SimulatedRevisions implements RevisionStore {
 
     @Override
     public List<Pin> pinsEndedByGit() {
-        throw new UnsupportedOperationException("the simulation restores no ended pin");
+        return List.of();
     }
 
     @Override
@@ -168,7 +169,11 @@ final class SimulatedRevisions implements RevisionStore {
 
     @Override
     public boolean write(
-            State read, List<FleetRevisions> changed, List<AuditEvent> records, Instant now) {
+            State read,
+            List<FleetRevisions> changed,
+            Consumer<ChangeHoldStore> holds,
+            List<AuditEvent> records,
+            Instant now) {
         if (!read.equals(read())) {
             return false;
         }
