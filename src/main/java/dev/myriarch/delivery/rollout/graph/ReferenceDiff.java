@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.graph.StepChange.Kind;
 import dev.myriarch.delivery.rollout.graph.StepDiff.Side;
 import dev.myriarch.fleet.blueprint.Reference;
 import dev.myriarch.fleet.blueprint.collector.SettingSecrets;
+import dev.myriarch.fleet.blueprint.entry.ReferenceEntries;
 import dev.myriarch.fleet.blueprint.render.RenderedReference;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.redaction.Secrecy;
@@ -136,6 +137,15 @@ record ReferenceDiff(List<StepChange> changes, Set<String> folded) {
             RenderedReference reference, Side side, UnaryOperator<String> removeKnown) {
         Map<String, Value> values = new HashMap<>(reference.values());
         values.replaceAll(REDACTOR::redactNamed);
-        return ShownArguments.of(values, side, among(reference.components()), removeKnown);
+        // These need not appear in the settings as written, and would count as hidden.
+        Set<String> neverSecret = new HashSet<>(Set.of("pipelines", "id"));
+        ReferenceEntries.find(reference.role(), reference.entry()).stream()
+                .flatMap(entry -> entry.parameters().stream())
+                .filter(each ->
+                        Stream.of("enum", "min")
+                                .anyMatch(each.constraints().entries()::containsKey))
+                .forEach(each -> neverSecret.add(each.name()));
+        return ShownArguments.of(
+                values, neverSecret, side, among(reference.components()), removeKnown);
     }
 }

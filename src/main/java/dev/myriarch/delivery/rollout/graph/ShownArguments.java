@@ -5,6 +5,7 @@ import dev.myriarch.lib.base.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -14,11 +15,13 @@ import java.util.regex.Pattern;
  * is a secret only by its place in the generated settings, so it is shown only if the redaction has
  * left it there. Pure.
  *
+ * @param neverSecret the names of values that are always shown
  * @param settings the lines of the generated components
  * @param redacted the same without their secrets
  */
 record ShownArguments(
         Map<String, Value> values,
+        Set<String> neverSecret,
         String settings,
         String redacted,
         UnaryOperator<String> removeKnown) {
@@ -29,11 +32,13 @@ record ShownArguments(
      */
     static ShownArguments of(
             Map<String, Value> values,
+            Set<String> neverSecret,
             StepDiff.Side side,
             BiPredicate<String, String> isOwn,
             UnaryOperator<String> removeKnown) {
         return new ShownArguments(
                 values,
+                neverSecret,
                 ComponentLines.of(side.text(), isOwn),
                 ComponentLines.of(side.redacted(), isOwn),
                 removeKnown);
@@ -51,7 +56,9 @@ record ShownArguments(
     }
 
     private Optional<String> yaml(String name) {
-        return Optional.ofNullable(values.get(name)).map(this::shown).map(ParameterValues::yaml);
+        return Optional.ofNullable(values.get(name))
+                .map(value -> neverSecret.contains(name) ? value : shown(value))
+                .map(ParameterValues::yaml);
     }
 
     private Value shown(Value value) {

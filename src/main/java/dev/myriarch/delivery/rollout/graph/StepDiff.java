@@ -116,7 +116,7 @@ public record StepDiff(List<StepChange> changes, String foldedDiff) {
                 step.processors().isEmpty()
                         ? (section, _) -> section.equals("receivers")
                         : processors(step.processors());
-        return ShownArguments.of(step.values(), side, isOwn, removeKnown);
+        return ShownArguments.of(step.values(), Set.of(), side, isOwn, removeKnown);
     }
 
     private static BiPredicate<String, String> processors(Collection<String> ids) {

@@ -107,12 +107,16 @@ final class ReferenceDiffTest {
 
     @Test
     void hidesAPasswordAlsoWhereConfigOverridesItsSetting() {
-        String secret = ARCHIVE.replace("https://", "https://user:Zq7Lw9x2Kp4Rt8vB@");
+        String secret =
+                ARCHIVE.replace("https://", "https://user:Zq7Lw9x2Kp4Rt8vB@")
+                        .replace("{endpoint", "{queueMiB: 77, endpoint");
         String override =
                 "config: {exporters: {otlp_http/archive: {endpoint: 'https://elsewhere.example.com'}}}";
 
         for (String after : List.of(SHOP + secret, SHOP + secret + override)) {
-            assertThat(diff(SHOP, after).toString()).contains("REDACTED").doesNotContain("Zq7Lw9");
+            assertThat(diff(SHOP, after).toString()).doesNotContain("Zq7Lw9");
+            assertThat(text(diff(SHOP, after)))
+                    .contains("REDACTED", "pipelines: [logs]", "queueMiB: 77");
         }
     }
 
