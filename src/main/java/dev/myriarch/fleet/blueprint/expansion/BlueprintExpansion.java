@@ -101,12 +101,14 @@ final class BlueprintExpansion {
                             .filter(each -> each.pipelines().contains(id))
                             .findFirst()
                             .orElseThrow();
-            String yaml =
-                    """
-                    - name: pipeline %s
-                      config: {service: {pipelines: {%1$s: {receivers: [], exporters: []}}}}
-                    """;
-            fragments.addAll(GeneratedFragments.read(yaml.formatted(id), first));
+            fragments.addAll(
+                    GeneratedFragments.read(
+                            """
+                            - name: pipeline %s
+                              config: {service: {pipelines: {%1$s: {receivers: [], exporters: []}}}}
+                            """
+                                    .formatted(id),
+                            first));
         }
     }
 
@@ -139,7 +141,8 @@ final class BlueprintExpansion {
         Optional<Finding> error =
                 unknownId(reference, instance, expansion.components())
                         .or(() -> takenName(reference, ownParameters, ownFragments))
-                        .or(() -> takenId(reference, expansion.components()));
+                        .or(() -> takenId(reference, expansion.components()))
+                        .or(() -> UndoneRemovals.find(written, reference, ownFragments));
         if (error.isEmpty()) {
             ownParameters.forEach(each -> declared.put(each.name(), each.origin()));
             parameters.addAll(ownParameters);

@@ -21,6 +21,9 @@ import java.util.Optional;
 
 /** Reads the fragments that were written for a reference, and gives them its line. Pure. */
 final class GeneratedFragments {
+    /** Each counter that moves destinations doubles the conditions of the next one. */
+    private static final int MAX_KIB = 64;
+
     private GeneratedFragments() {}
 
     /**
@@ -28,6 +31,12 @@ final class GeneratedFragments {
      * @throws MyriarchException if the blueprint's conditions or IDs cannot be part of a fragment
      */
     static List<Fragment> read(String yaml, Reference reference) {
+        if (yaml.length() > MAX_KIB << 10) {
+            throw new MyriarchException(
+                    ErrorCode.VALIDATION_FAILED,
+                    "%s expands to more than %d KiB; shorten its arguments or the conditions of its pipelines, or use fewer counters with then in one pipeline"
+                            .formatted(reference.name(), MAX_KIB));
+        }
         List<Finding> findings = new ArrayList<>();
         var list = (YamlNode.SequenceNode) YamlReader.read(yaml, YamlLimits.defaults()).getFirst();
         List<Fragment> fragments = new ArrayList<>();

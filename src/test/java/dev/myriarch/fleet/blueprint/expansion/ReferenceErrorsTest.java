@@ -127,6 +127,28 @@ final class ReferenceErrorsTest {
     }
 
     @Test
+    void aRemovalThatAReferenceWouldUndoIsAnErrorUnlessAChildMakesIt() {
+        String removal =
+                "lists: [{path: 'service::pipelines::logs::exporters', add: debug, remove: otlp_http/loki}]\nconfig: {exporters: {debug: {}}}\n";
+        TestRepository same = ReferenceBlueprints.of(SHOP + removal);
+        TestRepository child =
+                ReferenceBlueprints.of("extends: base\n" + removal)
+                        .object("Blueprint", "base", SHOP);
+
+        assertThat(same.issues())
+                .singleElement()
+                .satisfies(issue -> {
+                    assertThat(issue.message())
+                            .contains("the destination loki adds it afterwards", "lokiEnabled");
+                    assertThat(lineOf(issue, same)).contains("lists:");
+                });
+        assertThat(
+                        ReferenceBlueprints.members(
+                                ReferenceBlueprints.config(child), "logs", "exporters"))
+                .containsExactly("debug");
+    }
+
+    @Test
     void aSourceWithAnErrorCausesNoErrorAtItsDestination() {
         assertThat(ReferenceBlueprints.of(SHOP.replace("log-files", "log-file")).issues())
                 .hasSize(1);
@@ -150,6 +172,24 @@ final class ReferenceErrorsTest {
                 .satisfies(issue ->
                         assertThat(issue.message())
                                 .contains("at most 100 sources and destinations"));
+    }
+
+    @Test
+    void countersWhoseConditionsKeepDoublingHitALimit() {
+        String counters =
+                IntStream.range(0, 30)
+                        .mapToObj(
+                                "  - {use: count-logs, name: c%d, pipelines: [logs], with: {metric: m, then: continue}}\n"
+                                        ::formatted)
+                        .collect(Collectors.joining());
+
+        assertThat(
+                        ReferenceBlueprints.of("extends: base\n" + SHOP + counters)
+                                .object("Blueprint", "base", BASE)
+                                .issues())
+                .isNotEmpty()
+                .hasSizeLessThan(25)
+                .allMatch(issue -> issue.message().contains("expands to more than 64 KiB"));
     }
 
     /** Whatever is typed, the blueprint renders, or the errors point into its file. */
