@@ -45,7 +45,17 @@ export function blueprintDetail(all, name) {
     remove: ['service::pipelines::traces'],
     source: source(name, 40),
   };
-  const base = { name: 'base', fragments: [], remove: [], source: source('base') };
+  /** @type {BlueprintDetail['chain'][number]['references']} */
+  const references = [
+    {
+      role: 'destination',
+      name: 'gateway',
+      use: 'otlp-grpc',
+      pipelines: ['logs', 'metrics'],
+      source: source('base', 20),
+    },
+  ];
+  const base = { name: 'base', fragments: [], references, remove: [], source: source('base') };
   return {
     blueprint,
     yaml: `config:\n  receivers:\n    otlp: {}\nextends: base\n`,

@@ -30,6 +30,10 @@ spec:
         - {path: "service::extensions", add: [f], after: e}
       remove: ["receivers::nop"]
   remove: ["exporters::debug"]
+  sources:
+    - {use: redis, name: cache, pipelines: [metrics], id: redis/cache, hostSecrets: true, with: {login: true}}
+  destinations:
+    - {use: datadog, name: vendor, pipelines: [logs], id: [otlphttp/vendor], hostSecrets: true, with: {queueMiB: 64}}
   steps:
     logs:
       - {use: parse-json@1, name: inner, when: "[[ true ]]", before: mask, source: app, where: a=b, with: {field: msg}, hostSecrets: true}

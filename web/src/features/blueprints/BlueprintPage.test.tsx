@@ -20,6 +20,9 @@ describe('blueprints', () => {
     rememberCsrfToken((await get('/auth/me')).csrfToken);
     renderPage(<BlueprintPage />, '/blueprints/edge-agent', '/blueprints/:name');
     await screen.findByText('when [[ not .params.traces ]]');
+    expect(screen.getByLabelText('Sources and destinations of base').textContent).toBe(
+      'gateway destination of logs, metricsotlp-grpc',
+    );
     const parameters = screen.getByRole('region', { name: 'Parameters' });
     expect(within(parameters).getByText('5 to 90')).toBeTruthy();
 

@@ -159,6 +159,7 @@ it('shows the changed steps, and folds what they generate', async () => {
   const values = [{ name: 'find', from: '[secrets]', to: '[secrets, emails]' }];
   const steps = [
     { kind: 'changed', pipeline: 'logs', name: 'mask', use: 'mask@2', arguments: values },
+    { kind: 'added', role: 'source', pipeline: 'logs', name: 'shop', use: 'syslog', arguments: [] },
   ];
   const changes = plan.changes.map((change) => ({ ...change, steps, foldedDiff: '' }));
   await open(
@@ -167,6 +168,7 @@ it('shows the changed steps, and folds what they generate', async () => {
   );
   const step = await screen.findByText('find: [secrets] → [secrets, emails]');
   expect(step.closest('details')?.open).toBe(true);
+  expect(step.closest('ul')?.textContent).toMatch(/Changes step mask.*Adds source shop in logs/);
   expect(screen.getByText('+compression: none').closest('details')?.open).toBe(false);
 });
 

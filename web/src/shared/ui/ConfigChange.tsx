@@ -41,7 +41,9 @@ export function ConfigChange({
         </p>
       ) : steps ? (
         <>
-          {foldedDiff && <DiffLines diff={foldedDiff} label={`${label}, without what is listed above`} />}
+          {foldedDiff && (
+            <DiffLines diff={foldedDiff} label={`${label}, without what is listed above`} />
+          )}
           <details className={styles.note}>
             <summary>Generated configuration</summary>
             <DiffLines diff={diff} label={label} />

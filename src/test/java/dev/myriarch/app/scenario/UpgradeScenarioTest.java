@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.app.cli.CommandRun;
 import dev.myriarch.app.cli.MigrateCommandPgTest;
 import dev.myriarch.app.scenario.ClusterUnderTest.Replica;
+import dev.myriarch.fleet.blueprint.expansion.ReferenceBlueprints;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.sim.Population;
 import dev.myriarch.sim.Profiles;
 import dev.myriarch.sim.SimOptions;
@@ -115,6 +117,34 @@ class UpgradeScenarioTest {
         assertThat(records()).containsAll(before);
         stopOldest();
         stopOldest();
+    }
+
+    @Test
+    void aRevisionWithReferencesWaitsForTheLastReplicaOfTheReleaseBefore() {
+        replaceOldest(CURRENT);
+        start(PREVIOUS);
+
+        cluster.fleets(
+                """
+                apiVersion: myriarch.dev/v1alpha1
+                kind: Blueprint
+                metadata: {name: shop}
+                spec:
+                """
+                        + ReferenceBlueprints.SHOP.indent(2));
+
+        Await.until(
+                "the revision to wait",
+                SOON,
+                () -> Json.write(api().get("/gitops/status")).contains("replica_outdated"));
+        assertThat(api().find("/blueprints/shop")).isEmpty();
+        ProcessUnderTest previous = replicas.removeLast().process();
+        previous.signal("TERM");
+        assertThat(previous.awaitEnd(SOON)).isZero();
+        Await.until(
+                "the revision to be applied",
+                SOON,
+                () -> api().find("/blueprints/shop").isPresent());
     }
 
     @Test

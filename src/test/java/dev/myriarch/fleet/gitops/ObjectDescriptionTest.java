@@ -224,6 +224,27 @@ final class ObjectDescriptionTest {
         assertThat(refused).as("seed %d", seed).isPositive();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "spec.sources[].use=loki",
+                "spec.sources[].with.lgoin=true",
+                "spec.destinations[].use=redis",
+                "spec.destinations[].with.include=a"
+            })
+    void wrongReferencesAreRefusedByBoth(String change) {
+        String[] parts = change.split("=", 2);
+        Value wrong =
+                CompleteObjects.changed(
+                        documents(ObjectKind.BLUEPRINT).getFirst(),
+                        CompleteObjects.steps(parts[0]),
+                        _ -> Optional.of(value(parts[1])));
+
+        assertThat(CompleteObjects.isAccepted(CompleteObjects.read(wrong))).isFalse();
+        assertThat(JsonSchemaCheck.problems(ObjectSchema.of(ObjectKind.BLUEPRINT), wrong))
+                .isNotEmpty();
+    }
+
     @Test
     void formOfVersionsIsThatOfTheirReader() {
         for (String text :

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.promotion.hotfix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.fleet.blueprint.expansion.ReferenceBlueprints;
 import dev.myriarch.fleet.gitops.model.PromotedRevision;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.lib.base.names.ShortRevision;
@@ -73,6 +74,22 @@ final class HotfixComposerTest {
                 .isInstanceOfSatisfying(
                         PromotionOutcome.Invalid.class,
                         invalid -> assertThat(invalid.error().object()).isEqualTo("Fleet/f"));
+    }
+
+    @Test
+    void expandsTheReferencesOfTheResult() {
+        String destination =
+                "extends: b\ndestinations: [{use: loki, pipelines: [logs/new], with: {endpoint: 'https://a'}}]";
+        kept.put("r1", BASE.files());
+        kept.put("r2", BASE.object("Blueprint", "child", destination).files());
+
+        assertThat(composer().check(second(base())))
+                .isInstanceOfSatisfying(
+                        PromotionOutcome.Invalid.class,
+                        invalid ->
+                                assertThat(invalid.error().code()).isEqualTo("invalid_reference"));
+        kept.put("r2", BASE.object("Blueprint", "child", ReferenceBlueprints.SHOP).files());
+        assertThat(composer().check(second(base()))).isInstanceOf(PromotionOutcome.Accepted.class);
     }
 
     @Test

@@ -5,6 +5,8 @@ import static dev.myriarch.fleet.blueprint.expansion.ReferenceBlueprints.config;
 import static dev.myriarch.fleet.blueprint.expansion.ReferenceBlueprints.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.catalogue.ChartCommand;
+import dev.myriarch.delivery.catalogue.FleetChartCommand;
 import dev.myriarch.fleet.blueprint.Reference;
 import dev.myriarch.fleet.blueprint.entry.RecordField;
 import dev.myriarch.fleet.blueprint.render.Provenance;
@@ -192,6 +194,26 @@ final class ReferenceExpansionTest {
                                 .at("receivers")
                                 .entriesOrEmpty())
                 .containsOnlyKeys("host_metrics/host-metrics");
+    }
+
+    @Test
+    void theChartGetsWhatTheReferencesNeed() {
+        Snapshot snapshot =
+                ReferenceBlueprints.of(
+                                """
+                                sources: [{use: kubernetes-pod-logs, pipelines: [logs]}]
+                                destinations: [{use: honeycomb, pipelines: [logs]}]
+                                """)
+                        .snapshot();
+
+        ChartCommand command =
+                new FleetChartCommand(snapshot, () -> false)
+                        .of(
+                                snapshot.fleets().getFirst(),
+                                "wss://myriarch.example.com/v1/opamp",
+                                _ -> true);
+
+        assertThat(command.text()).contains("mode=node", "logsCollection", "HONEYCOMB_API_KEY");
     }
 
     @Test
