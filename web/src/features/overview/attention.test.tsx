@@ -143,3 +143,10 @@ it('says what is at stake when a running rollout waits for an answer', async () 
   });
   expect(items).toMatchObject([{ details: `The rollout waits: ${details[0]}` }]);
 });
+
+it('never says "All clear" while a change is held', async () => {
+  const holds = [{ id: '1', text: '"Shorten order numbers", aborted by ada' }];
+  expect(await itemsOfFleets({ edge: { well: true, holds } })).toMatchObject([
+    { tone: 'attention', text: 'Fleet edge: a change is held', holds },
+  ]);
+});

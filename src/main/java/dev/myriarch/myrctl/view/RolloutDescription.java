@@ -42,7 +42,7 @@ public final class RolloutDescription {
         out.field("Status", Terms.rollout(rollout.status()));
         out.field(
                 "Reason",
-                rollout.statusReason().equals(rollout.waiting().text())
+                rollout.statusReason().equals(rollout.waiting().text()) || isHeldByAnother(rollout)
                         ? ""
                         : verdict.withReferences(rollout.statusReason()));
         rollout.holds().forEach(each -> out.field("Held", each.text()));
@@ -104,6 +104,11 @@ public final class RolloutDescription {
         out.issues(rollout.warnings());
         String lead = verdict.text();
         return lead.isEmpty() ? out.toString() : lead + "\n" + out;
+    }
+
+    /** The hold then says in words what the status reason says with a rollout's ID. */
+    private static boolean isHeldByAnother(RolloutView rollout) {
+        return rollout.startedAt().isEmpty() && !rollout.holds().isEmpty();
     }
 
     /** The fields that a list of rollouts has too. */

@@ -274,8 +274,19 @@ final class GitQuestions {
         at.offer(HistoryAction.Kind.RETRY, Kind.RETRY)
                 .ifPresent(each ->
                         answers.add(each.onlyIf("you have repaired the hosts or the destination")));
-        answers.add(
-                fix(at, inGit, ", which starts a new rollout").onlyIf("you can correct the fault"));
+        boolean isHeld = !inGit.isEmpty() && !at.view().holdsOf(at.fleet()).isEmpty();
+        String then =
+                isHeld
+                        ? "; if it keeps a held value, resume its rollout"
+                        : ", which starts a new rollout";
+        answers.add(fix(at, inGit, then).onlyIf("you can correct the fault"));
+        if (isHeld && inGit.size() > 1) {
+            answers.add(
+                    at.plain(
+                                    Kind.MANUAL,
+                                    "revert that commit in Git, push, and resume the rollout of the others")
+                            .onlyIf("only one of the commits is bad"));
+        }
         boolean needsRepair = !reason.has(Fact.RETRYABLE_EXPORT) && isRepairClear(at, inGit);
         return NextStep.of(problem, answers, each -> each.isRepair() && needsRepair);
     }

@@ -319,7 +319,9 @@ public final class RolloutHandlers {
 
     /** A rollout that has not stopped has this only while a failed agent keeps the change. */
     private Optional<RolloutStore.ChangedHosts> stillChanged(Rollout rollout) {
-        boolean isStopped = rollout.state().status().isStopped();
+        // One that started paused has changed no host, but a host can still run its held change.
+        boolean isStopped =
+                rollout.state().status().isStopped() && rollout.state().startedAt().isPresent();
         return rollout.isRestart() || (!isStopped && rollout.counts().of(TargetStatus.FAILED) == 0)
                 ? Optional.empty()
                 : Optional.of(rollouts.stillChanged(rollout))
