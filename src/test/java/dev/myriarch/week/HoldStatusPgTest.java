@@ -114,7 +114,7 @@ final class HoldStatusPgTest {
                         world.now())
                 .orElseThrow()
                 .facts()
-                .get("Held");
+                .getOrDefault("Held", "");
     }
 
     private String myrctl(String arguments) {

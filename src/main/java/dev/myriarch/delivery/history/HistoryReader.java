@@ -36,8 +36,11 @@ public record HistoryReader(
             this(active, histories, List.of());
         }
 
+        /** Without the hold after a restore, which needs nobody until it has paused a rollout. */
         public List<HoldStatus> holdsOf(String fleet) {
-            return holds.stream().filter(each -> each.fleets().contains(fleet)).toList();
+            return holds.stream()
+                    .filter(each -> each.fleets().contains(fleet) && !each.isOfRestore())
+                    .toList();
         }
 
         /** The holds that a resume or retry of the rollout releases. */

@@ -36,8 +36,17 @@ public record HoldStatus(ChangeHold hold, Set<String> fleets, String by, Hosts h
         }
     }
 
+    boolean isOfRestore() {
+        return hold.stop().kind() == ChangeHold.Kind.RESTORE;
+    }
+
+    /** Whether a check has failed the change, and a host still has it. */
+    public boolean isFailingOnHosts() {
+        return hold.stop().kind().isOfCheck() && hosts.count() > 0;
+    }
+
     /** The entries that brought the change to the fleet, the oldest first. */
-    public List<HistoryEntry> entries(FleetHistory history) {
+    private List<HistoryEntry> entries(FleetHistory history) {
         if (!(hold.subject() instanceof ChangeHold.Revisions change)) {
             return List.of();
         }

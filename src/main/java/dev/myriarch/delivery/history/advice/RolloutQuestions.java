@@ -7,11 +7,14 @@ import dev.myriarch.delivery.history.HistoryEntry;
 import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
 import dev.myriarch.delivery.history.HistoryReason;
 import dev.myriarch.delivery.history.HistoryReason.Code;
+import dev.myriarch.delivery.history.HoldStatus;
 import dev.myriarch.delivery.history.HostFault.Evidence;
 import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The next step for a rollout, and for a failure that is open after it. Immutable. */
@@ -198,6 +201,22 @@ final class RolloutQuestions {
                     || each.arguments().commit().filter(held::contains).isPresent()) {
                 answers.add(each);
             }
+        }
+        // A revert in Git waits for the backlog of a host that cannot deliver; an undo does not.
+        Predicate<NextAnswer> undoesAll =
+                each ->
+                        each.kind() == Kind.UNDO
+                                && each.arguments().commit().equals(Optional.of(held.getLast()));
+        Optional<HistoryReason> failure =
+                entries.stream().flatMap(each -> each.status().failure().stream()).findFirst();
+        if (failure.isPresent()
+                && at.view().holdsOf(at.fleet()).stream().anyMatch(HoldStatus::isFailingOnHosts)) {
+            answers.add(fix(held.getFirst()));
+            answers.sort(Comparator.comparing(undoesAll.negate()::test));
+            return NextStep.of(
+                    at.problem("%s failed in fleet %s", true, held, failure.get()),
+                    answers,
+                    undoesAll);
         }
         String title = "the rollout in fleet %2$s is paused, because it still has %1$s";
         return NextStep.of(
@@ -387,10 +406,7 @@ final class RolloutQuestions {
     private List<NextAnswer> ifOutageOrBad() {
         List<NextAnswer> answers = new ArrayList<>(ifBad());
         if (hasFinding() && answers.stream().allMatch(each -> each.kind() == Kind.UNDO)) {
-            answers.add(
-                    at.plain(Kind.FIX, "commit a fix, and push")
-                            .about(blamed.getFirst())
-                            .onlyIf("you can correct the fault"));
+            answers.add(fix(blamed.getFirst()));
         }
         boolean needsRetry = !isOver && reason.has(Fact.FAILED_HOSTS);
         String wait =
@@ -407,6 +423,12 @@ final class RolloutQuestions {
                                     "the change is fine, and only the failed hosts cannot reach their destination"));
         }
         return answers;
+    }
+
+    private NextAnswer fix(OwnCommit commit) {
+        return at.plain(Kind.FIX, "commit a fix, and push")
+                .about(commit)
+                .onlyIf("you can correct the fault");
     }
 
     /** Never empty. */

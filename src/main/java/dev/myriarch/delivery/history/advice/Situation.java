@@ -30,6 +30,12 @@ record Situation(
      * @param title with {@code %s} for the change, then for the fleet
      */
     ChangeProblem problem(String title, boolean isFailure, List<OwnCommit> suspects) {
+        return problem(title, isFailure, suspects, reason);
+    }
+
+    /** The same with the error and the hosts of an earlier rollout's failure. */
+    ChangeProblem problem(
+            String title, boolean isFailure, List<OwnCommit> suspects, HistoryReason failure) {
         String change =
                 switch (suspects.size()) {
                     case 0 ->
@@ -42,9 +48,9 @@ record Situation(
         return new ChangeProblem(
                 title.formatted(change, fleet),
                 isFailure,
-                reason.has(Fact.RETRYABLE_EXPORT),
+                failure.has(Fact.RETRYABLE_EXPORT),
                 fleet,
-                fault(),
+                failure.circumstances().fault(),
                 suspects,
                 reason.cause().rollout());
     }

@@ -25,30 +25,20 @@ public final class HoldBodies {
     /** A host that moved can bring the hold of a fleet that the caller does not see. */
     private static HoldDto body(HoldStatus status, FleetHistory history, FleetScope scope) {
         ChangeHold hold = status.hold();
-        HoldDto bare =
-                HoldDto.withId(hold.id())
-                        .kind(hold.stop().kind().text())
-                        .text("a change that was stopped in another fleet")
-                        .stoppedAt(hold.stop().at())
-                        .rolloutId(Optional.empty())
-                        .commits(List.of())
-                        .hosts(List.of())
-                        .hostCount(0)
-                        .settings(List.of());
-        return scope.sees(history.fleet())
-                ? new HoldDto(
-                        bare.id(),
-                        bare.kind(),
-                        status.text(history),
-                        bare.stoppedAt(),
-                        hold.stop().rollout(),
+        boolean isSeen = scope.sees(history.fleet());
+        HoldStatus.Hosts hosts = isSeen ? status.hosts() : HoldStatus.Hosts.NONE;
+        return HoldDto.withId(hold.id())
+                .kind(hold.stop().kind().text())
+                .text(isSeen ? status.text(history) : "a change that was stopped in another fleet")
+                .stoppedAt(hold.stop().at())
+                .rolloutId(hold.stop().rollout().filter(_ -> isSeen))
+                .commits(
                         status.commits(history).stream()
-                                .limit(MAX_COMMITS)
+                                .limit(isSeen ? MAX_COMMITS : 0)
                                 .map(each -> HistoryBodies.commit(each, scope))
-                                .toList(),
-                        status.hosts().names(),
-                        status.hosts().count(),
-                        hold.match().settings())
-                : bare;
+                                .toList())
+                .hosts(hosts.names())
+                .hostCount(hosts.count())
+                .settings(isSeen ? hold.match().settings() : List.of());
     }
 }
