@@ -76,7 +76,8 @@ public record FleetObserver(
 
     /**
      * The rollout whose change the hosts run after a rollback; if they differ, the last completed
-     * one. Each host returns to the last configuration that was good on it.
+     * one. Each host returns to the last configuration that was good on it, unless it is offline or
+     * keeps its masking.
      */
     Optional<RolloutId> rolledBackTo(List<Rollout> recent) {
         List<Rollout> changes =
@@ -84,6 +85,10 @@ public record FleetObserver(
                         .filter(each ->
                                 each.change().kind() == RolloutKind.CONFIG && !each.isRestart())
                         .toList();
+        Optional<RolloutId> kept = keptByAllHosts(changes);
+        if (kept.isPresent()) {
+            return kept;
+        }
         // A commit that restores the rolled back configuration supersedes without a new rollout.
         if (changes.stream()
                 .dropWhile(each ->
@@ -107,6 +112,34 @@ public record FleetObserver(
                                 .map(Rollout::id)
                                 .filter(each -> store.isApplied(each).orElse(false))
                                 .findFirst());
+    }
+
+    /**
+     * The newest stopped rollout that a host runs, if a rollback has left every host on such a
+     * change.
+     */
+    private Optional<RolloutId> keptByAllHosts(List<Rollout> changes) {
+        List<Rollout> since =
+                changes.stream()
+                        .takeWhile(each -> each.state().status() != RolloutStatus.COMPLETED)
+                        .toList();
+        if (since.stream().noneMatch(FleetFacts::hasReturnedItsHosts)) {
+            return Optional.empty();
+        }
+        List<RolloutId> stopped =
+                since.stream()
+                        .filter(each -> !each.state().status().isLive())
+                        .map(Rollout::id)
+                        .toList();
+        List<RolloutId> current =
+                changes.stream()
+                        .limit(since.size() + 1L)
+                        .map(Rollout::id)
+                        .filter(each -> !stopped.contains(each))
+                        .toList();
+        return store.runsOnlyStopped(changes.getFirst().change().fleet(), current, stopped)
+                ? stopped.stream().filter(each -> store.isApplied(each).orElse(false)).findFirst()
+                : Optional.empty();
     }
 
     /** A rollout that is changing a host does not wait, so its targets are not read. */

@@ -49,6 +49,15 @@ public interface HistoryStore {
     Optional<Boolean> isApplied(RolloutId rollout);
 
     /**
+     * Whether every member that reports a configuration runs the change of a stopped rollout, and
+     * none that of a current one.
+     *
+     * @param current the last completed rollout, if there is one, and the live one
+     * @param stopped the rollouts since then that have ended without completing
+     */
+    boolean runsOnlyStopped(String fleet, List<RolloutId> current, List<RolloutId> stopped);
+
+    /**
      * @param position rises with each sync; for a hotfix, that of the revision below it
      * @param fixes the revisions that a hotfix adds
      */

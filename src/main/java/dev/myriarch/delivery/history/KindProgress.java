@@ -175,9 +175,11 @@ final class KindProgress {
         if (facts.followed().isEvaluated() && hosts.lacking() == 0 && hosts.current() > 0) {
             return target;
         }
+        // A rolled-back entry counts only as long as the hosts report it.
         boolean isRolledBack =
                 deliveries.stream()
-                        .limit(1)
+                        .filter(each ->
+                                each.equals(deliveries.getFirst()) || each.index() == before)
                         .anyMatch(each -> FleetFacts.hasReturnedItsHosts(each.rollout()));
         Optional<Delivery> restored =
                 deliveries.stream()

@@ -12,6 +12,7 @@ import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.UuidV7;
@@ -59,6 +60,27 @@ final class FleetHistoryPgTest {
     @AfterEach
     void close() {
         database.close();
+    }
+
+    @Test
+    void afterARollbackThatReachedNoHostTheFleetNamesWhatItsHostsRun() {
+        commit("r2", PPROF);
+        int canary = histories.ofAgent(1).isUpToDate() ? 1 : 2;
+        delete(3 - canary);
+        leave(canary);
+
+        act(OperatorAction.ROLLBACK);
+        database.clock().advance(Duration.ofHours(1));
+        settle();
+
+        assertThat(fleet()).startsWith("runs r2;").endsWith("the rollout was rolled back");
+        commit("r3", ZPAGES);
+        assertThat(fleet()).startsWith("runs r2;");
+        act(OperatorAction.ABORT);
+        database.reconnect(canary);
+        online.add(canary);
+        settle();
+        assertThat(fleet()).startsWith("runs r1;");
     }
 
     @Test
@@ -467,6 +489,17 @@ final class FleetHistoryPgTest {
         assertThat(histories.recordWithFailures()).containsOnlyKeys("f");
         assertThat(histories.reader().read().isCurrent("staging")).isTrue();
         assertThat(histories.recordWithFailures()).as("not at each round").isEmpty();
+    }
+
+    private void leave(int agent) {
+        online.remove(agent);
+        database.disconnect(agent);
+    }
+
+    private void delete(int agent) {
+        leave(agent);
+        assertThat(new AgentStorePg(database.database()).delete(FleetInDatabase.id(agent)))
+                .isTrue();
     }
 
     private String fleet() {

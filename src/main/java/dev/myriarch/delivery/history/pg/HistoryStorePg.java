@@ -81,6 +81,20 @@ public final class HistoryStorePg implements HistoryStore {
             WHERE t.rollout_id = ? GROUP BY a.online ORDER BY a.online DESC LIMIT 1
             """;
 
+    /** No row as soon as one member runs something else, which is usually the first. */
+    private static final String RUNS_ONLY_STOPPED =
+            """
+            WITH asked AS (SELECT ?::text AS fleet, ?::uuid[] AS current, ?::uuid[] AS stopped),
+            members AS NOT MATERIALIZED (
+              SELECT id, remote_config_hash AS hash, remote_config_status = 'applied' AS is_applied
+              FROM agents WHERE fleet_name = (SELECT fleet FROM asked) AND remote_config_hash IS NOT NULL)
+            SELECT true AS found FROM asked WHERE EXISTS (SELECT FROM members) AND NOT EXISTS (
+              SELECT FROM members m WHERE (m.is_applied AND (
+                SELECT bool_or(t.rollout_id = ANY (stopped) AND t.to_ref = m.hash AND t.from_ref <> t.to_ref)
+                  AND NOT bool_or(t.rollout_id = ANY (current) AND t.to_ref = m.hash)
+                FROM rollout_targets t WHERE t.agent_id = m.id)) IS NOT TRUE)
+            """;
+
     private final Jdbc jdbc;
     private volatile Map<String, Stored> known = Map.of();
 
@@ -215,6 +229,19 @@ public final class HistoryStorePg implements HistoryStore {
     public Optional<Boolean> isApplied(RolloutId rollout) {
         return jdbc.one(
                 APPLIED, parameters -> parameters.uuid(rollout.uuid()), row -> row.bool("applied"));
+    }
+
+    @Override
+    public boolean runsOnlyStopped(String fleet, List<RolloutId> current, List<RolloutId> stopped) {
+        return jdbc.one(
+                        RUNS_ONLY_STOPPED,
+                        parameters ->
+                                parameters
+                                        .text(fleet)
+                                        .uuids(current.stream().map(RolloutId::uuid).toList())
+                                        .uuids(stopped.stream().map(RolloutId::uuid).toList()),
+                        _ -> true)
+                .isPresent();
     }
 
     @Override
