@@ -8776,7 +8776,7 @@ components:
           enum:
             [pending, running, waiting_approval, paused, completed, failed, aborted, rolling_back,
              rolled_back, superseded]
-        allowUnmasked: {type: boolean, description: "For resume: also accepts the findings about lost or altered masking"}
+        allowUnmasked: {type: boolean, description: "For resume: also accepts the findings about lost or altered masking. For rollback: also returns the agents that succeeded with masking that the rollback removes"}
     RolloutApproval:
       type: object
       required: [wave]

@@ -212,11 +212,6 @@ const UNMASKS = { ...actionPlan(STAGING, 'gains', true), lostRequired: ['transfo
 
 it.each<[string, Action, object]>([
   [
-    `/rollouts/${PAUSED}/rollback-plan`,
-    { kind: 'rollback', rolloutId: PAUSED },
-    { ...UNMASKS, gains: [] },
-  ],
-  [
     `/fleets/${STAGING}/revert-plan`,
     { kind: 'revert', fleet: STAGING },
     { ...revertPlan(STAGING), plan: UNMASKS },
@@ -239,6 +234,18 @@ it.each<[string, Action, object]>([
   await submit();
   await closed();
   expect(api.bodies).toMatchObject([{ allowUnmasked: true }]);
+});
+
+it.each([true, false])('rolls back hosts that lose a mask only with consent: %s', async (given) => {
+  const api = await open(
+    { kind: 'rollback', rolloutId: PAUSED },
+    { [`/rollouts/${PAUSED}/rollback-plan`]: { ...UNMASKS, gains: [] } },
+  );
+  const checkbox = await screen.findByRole('checkbox', { name: /required transform\/cards/ });
+  if (given) fireEvent.click(checkbox);
+  await submit();
+  await closed();
+  expect(api.bodies).toEqual([{ reason: 'why', ...(given && { allowUnmasked: true }) }]);
 });
 
 it('rolls back with consent if the plan cannot be loaded', async () => {

@@ -187,6 +187,23 @@ final class ChangeProblemPgTest {
     }
 
     @Test
+    void aScriptsRollbackKeepsANewMaskAndNamesTheCommandThatFinishesIt() {
+        run("start web-staging-policy.canary=on; push web.mask=v-emails");
+        for (int i = 0; i < 10 && !myrctl("rollout show web-staging").contains("1/1"); i++) {
+            run("wait 1");
+        }
+
+        assertThat(myrctl("rollout rollback web-staging --yes"))
+                .contains("which would lose masking; without your consent");
+        run("wait 3");
+
+        assertThat(myrctl("status web-staging")).contains("still runs it");
+        assertThat(myrctl("rollout show web-staging"))
+                .containsPattern("the change stays on web-staging-\\d, which would lose masking")
+                .contains("myrctl fleet revert web-staging --to ");
+    }
+
+    @Test
     void undoAdvisesARollbackOnlyWhileAHostHasTheChange() {
         String bad =
                 run(

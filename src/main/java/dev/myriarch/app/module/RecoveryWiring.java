@@ -151,7 +151,7 @@ final class RecoveryWiring {
                         snapshot,
                         context.rollouts(),
                         mechanisms.views(),
-                        new RollbackPlanner(planner, commits.links()),
+                        new RollbackPlanner(planner, commits.links(), runner.rollbackTargets()),
                         plans,
                         renderings));
     }

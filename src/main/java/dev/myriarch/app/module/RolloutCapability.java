@@ -30,7 +30,8 @@ import dev.myriarch.delivery.rollout.api.WindowHandlers;
 import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
 import dev.myriarch.delivery.rollout.controller.Canaries;
 import dev.myriarch.delivery.rollout.controller.DeclarationHistory;
-import dev.myriarch.delivery.rollout.controller.JoinedTargets;
+import dev.myriarch.delivery.rollout.controller.RollbackGuard;
+import dev.myriarch.delivery.rollout.controller.RollbackTargets;
 import dev.myriarch.delivery.rollout.controller.RolloutExpectations;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.controller.RolloutScheduler;
@@ -58,7 +59,6 @@ import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.HeldChanges;
-import dev.myriarch.fleet.assignment.JoinedAgents;
 import dev.myriarch.fleet.assignment.KnownRejections;
 import dev.myriarch.fleet.assignment.MaskingComparer;
 import dev.myriarch.fleet.assignment.MovedAgents;
@@ -218,6 +218,7 @@ public final class RolloutCapability implements Capability {
                                 rounds,
                                 this::answered,
                                 core.clock()));
+        var masking = new MaskingComparer(core.stores().repository().rendered());
         this.runner =
                 new RolloutRunner(
                         core.repository().snapshot(),
@@ -236,7 +237,7 @@ public final class RolloutCapability implements Capability {
                                 new StoppedChanges(
                                         core.stores().inventory().agents(),
                                         core.repository().revisions()),
-                                new MaskingComparer(core.stores().repository().rendered()),
+                                masking,
                                 new HeldChanges(
                                         core.stores().inventory().agents(),
                                         core.repository().revisions(),
@@ -255,7 +256,7 @@ public final class RolloutCapability implements Capability {
                                         new FlowStorePg(core.database()),
                                         rendered),
                                 new WithdrawnPromotions(PromotionWiring.store(core)),
-                                joiners(core)),
+                                rollbacks(core, masking)),
                         core.bus(),
                         core.clock(),
                         () -> around(true),
@@ -665,14 +666,19 @@ public final class RolloutCapability implements Capability {
                 core.stores().repository().rendered());
     }
 
-    private static RolloutRunner.Joiners joiners(Core core) {
+    private static RollbackGuard rollbacks(Core core, MaskingComparer masking) {
         RevisionCache revisions = core.repository().revisions();
-        var agents =
-                new JoinedAgents(
-                        new FleetRenderer(core.stores().inventory().agents(), revisions),
-                        revisions);
-        return (active, rollout) ->
-                JoinedTargets.find(agents, active, rollout)
-                        .stored(core.stores().repository().rendered(), core.clock().instant());
+        var agents = core.stores().inventory().agents();
+        var rendered = core.stores().repository().rendered();
+        return new RollbackGuard(
+                core.repository().snapshot(),
+                new RollbackTargets(
+                        new FleetRenderer(agents, revisions),
+                        revisions,
+                        new RolloutStorePg(core.database()),
+                        new HeldChanges(agents, revisions, rendered),
+                        masking),
+                new RolloutViewsPg(core.database()),
+                config -> rendered.put(config, core.clock().instant()));
     }
 }

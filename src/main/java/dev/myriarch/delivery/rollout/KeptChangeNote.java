@@ -5,8 +5,8 @@ import java.util.Optional;
 
 /**
  * Names an earlier revision whose rollout succeeded on some agents and never completed. A rollback
- * leaves them on it: they may be most of the fleet, and would all restart at once because another
- * change failed.
+ * leaves them on it, unless it is held or they have the same in the rolled-back revision: they may
+ * be most of the fleet, and would all restart at once because another change failed.
  */
 public final class KeptChangeNote {
 
@@ -21,12 +21,16 @@ public final class KeptChangeNote {
      * @param hasSkipped some agents had no configuration to return to
      */
     public static String afterRollback(Rollout rollout, boolean hasSkipped) {
+        String done =
+                rollout.notes().progress().rollback().masked().isEmpty()
+                        ? "all agents of this rollout were rolled back"
+                        : "the rollback is incomplete";
         return of(rollout)
                 .map(note ->
                         "this change was rolled back, but "
                                 + note
                                 + (hasSkipped ? "; " + SKIPPED : ""))
-                .orElse(hasSkipped ? SKIPPED : "all agents of this rollout were rolled back");
+                .orElse(hasSkipped ? SKIPPED : done);
     }
 
     /** Empty if a rollback leaves no agent on an unfinished change. */

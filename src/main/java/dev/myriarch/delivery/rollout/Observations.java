@@ -70,12 +70,7 @@ public record Observations(
          * It has not started, and still has a configuration with which it did not succeed in an
          * earlier rollout. A rollback includes it.
          */
-        UNPROVEN,
-        /**
-         * It has not started, and its rollback target is the configuration of a revert that was
-         * superseded before it reached the agent.
-         */
-        MISSED_REVERT
+        UNPROVEN
     }
 
     public Observations {
@@ -108,7 +103,7 @@ public record Observations(
     /** The same for an agent that waits since {@code at}. */
     public Observations waitingSince(Instant at) {
         return fresh(before, Optional.of(at), Optional.empty())
-                .marked(isUnproven() || hasMissedRevert() ? mark : Mark.NONE);
+                .marked(isUnproven() ? mark : Mark.NONE);
     }
 
     /** The same after an attempt that was the fault of the change: the next one has to mend it. */
@@ -216,10 +211,6 @@ public record Observations(
         return mark == Mark.UNPROVEN;
     }
 
-    public boolean hasMissedRevert() {
-        return mark == Mark.MISSED_REVERT;
-    }
-
     public boolean isSuspect() {
         return mark == Mark.SUSPECT || mark == Mark.BAKED_SUSPECT;
     }
@@ -255,8 +246,7 @@ public record Observations(
         }
         if (isUnproven()) {
             entries.put("isUnproven", Value.of(true));
-        } else if (hasMissedRevert()) {
-            entries.put("missedRevert", Value.of(true));
+
         } else if (mark != Mark.NONE) {
             entries.put(isSuspect() ? "isSuspect" : "wasRolledBack", Value.of(true));
         }
@@ -301,9 +291,7 @@ public record Observations(
         if (stored.optionalFlag("isUnproven").orElse(false)) {
             return Mark.UNPROVEN;
         }
-        if (stored.optionalFlag("missedRevert").orElse(false)) {
-            return Mark.MISSED_REVERT;
-        }
+
         if (stored.optionalFlag("wasRolledBack").orElse(false)) {
             return Mark.ROLLED_BACK;
         }

@@ -19,9 +19,11 @@ public record ProgressNotes(
         Optional<CheckAttempt> notifiedCheck,
         OptionalInt notifiedBacklogWave,
         int acknowledgedUnhealthy,
-        List<Instant> earlierCompletions) {
+        List<Instant> earlierCompletions,
+        RollbackNotes rollback) {
     public static final ProgressNotes NONE =
-            new ProgressNotes(Optional.empty(), OptionalInt.empty(), 0, List.of());
+            new ProgressNotes(
+                    Optional.empty(), OptionalInt.empty(), 0, List.of(), RollbackNotes.NONE);
 
     /** The checks of a wave that started at this time. */
     public record CheckAttempt(int wave, Instant since) {}
@@ -35,19 +37,35 @@ public record ProgressNotes(
                 Optional.of(attempt),
                 notifiedBacklogWave,
                 acknowledgedUnhealthy,
-                earlierCompletions);
+                earlierCompletions,
+                rollback);
     }
 
     public ProgressNotes withNotifiedBacklog(int wave) {
         return new ProgressNotes(
-                notifiedCheck, OptionalInt.of(wave), acknowledgedUnhealthy, earlierCompletions);
+                notifiedCheck,
+                OptionalInt.of(wave),
+                acknowledgedUnhealthy,
+                earlierCompletions,
+                rollback);
     }
 
     public ProgressNotes withAcknowledgedUnhealthy(int targets) {
-        return new ProgressNotes(notifiedCheck, notifiedBacklogWave, targets, earlierCompletions);
+        return new ProgressNotes(
+                notifiedCheck, notifiedBacklogWave, targets, earlierCompletions, rollback);
     }
 
     public ProgressNotes withEarlierCompletions(List<Instant> next) {
-        return new ProgressNotes(notifiedCheck, notifiedBacklogWave, acknowledgedUnhealthy, next);
+        return new ProgressNotes(
+                notifiedCheck, notifiedBacklogWave, acknowledgedUnhealthy, next, rollback);
+    }
+
+    public ProgressNotes with(RollbackNotes next) {
+        return new ProgressNotes(
+                notifiedCheck,
+                notifiedBacklogWave,
+                acknowledgedUnhealthy,
+                earlierCompletions,
+                next);
     }
 }

@@ -60,11 +60,16 @@ public record RolloutTarget(
 
     /** The same for an agent that has nothing that it could go back to. */
     public RolloutTarget withoutWayBack() {
+        return returningTo("");
+    }
+
+    /** With another rollback target. */
+    public RolloutTarget returningTo(String from) {
         return new RolloutTarget(
                 agent,
                 wave,
                 hostName,
-                new Refs("", refs.to()),
+                new Refs(from, refs.to()),
                 state,
                 progress,
                 observations,

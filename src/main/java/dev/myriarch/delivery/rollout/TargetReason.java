@@ -43,5 +43,7 @@ public enum TargetReason implements LowerCaseEnum {
     /** The rollout was taken back before the target began. */
     ROLLBACK,
     /** There is nothing that the agent could go back to. */
-    NOTHING_BEFORE
+    NOTHING_BEFORE,
+    /** A rollback has left the agent as it is, because it would lose masking without consent. */
+    KEEPS_MASKING
 }

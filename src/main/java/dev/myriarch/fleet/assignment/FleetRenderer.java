@@ -39,7 +39,8 @@ public final class FleetRenderer {
         return load(revisions.store().members(fleet));
     }
 
-    Stream<Agent> load(List<AgentId> all) {
+    /** Those that still exist, in batches as the stream is consumed. */
+    public Stream<Agent> load(List<AgentId> all) {
         return all.stream()
                 .gather(Gatherers.windowFixed(CHUNK))
                 .flatMap(ids -> agents.findBriefly(ids).stream())

@@ -33,7 +33,8 @@ public interface RenderedConfigStore extends RenderedConfigs {
             return !steps.equals(ConfigSteps.NONE);
         }
 
-        static RenderedConfig of(RenderResult.Rendered rendered, Fleet fleet, String revision) {
+        public static RenderedConfig of(
+                RenderResult.Rendered rendered, Fleet fleet, String revision) {
             return new RenderedConfig(
                     rendered.hash(),
                     rendered.body(),

@@ -124,6 +124,14 @@ public interface RevisionStore {
     List<AgentId> offeredOutside(UUID rollout);
 
     /**
+     * The members that are not the rollout's targets, and are still offered the change of a
+     * superseded rollout from the same good revision.
+     *
+     * @return whether that change succeeded, by agent
+     */
+    Map<AgentId, Boolean> changedOutside(UUID rollout);
+
+    /**
      * Where an agent's offered configuration comes from.
      *
      * @param fleet the other fleet that made the offer, or else the one that first rendered it

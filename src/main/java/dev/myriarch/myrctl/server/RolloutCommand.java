@@ -181,8 +181,9 @@ public final class RolloutCommand {
     @Command(name = "rollback", description = "Rolls back every agent that a rollout has changed.")
     int rollback(
             @Mixin RolloutControlOptions control,
-            @Option(names = "--dry-run", description = PlanRequests.DRY_RUN) boolean dryRun) {
-        return control.rollBack(cli, dryRun);
+            @Option(names = "--dry-run", description = PlanRequests.DRY_RUN) boolean dryRun,
+            @Mixin UnmaskedOption unmasked) {
+        return control.rollBack(cli, dryRun, unmasked.isGiven());
     }
 
     @Command(

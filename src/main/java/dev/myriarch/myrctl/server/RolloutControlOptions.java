@@ -7,6 +7,7 @@ import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.recovery.ActionPlanText;
 import dev.myriarch.myrctl.recovery.PlanRequests;
+import dev.myriarch.myrctl.recovery.UnmaskedOption;
 import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.RolloutVerdict;
@@ -94,8 +95,12 @@ final class RolloutControlOptions {
                 RolloutWatch::line);
     }
 
-    /** Shows what the rollback takes back, before the prompt and with the new status. */
-    int rollBack(CliContext cli, boolean isDryRun) {
+    /**
+     * Shows what the rollback takes back, before the prompt and with the new status. A confirmed
+     * prompt that names lost masking is a consent to it. {@code --yes} is none, and still rolls
+     * back the hosts that need none.
+     */
+    int rollBack(CliContext cli, boolean isDryRun, boolean allowsUnmasked) {
         try (RestClient server = options.connect(cli)) {
             RolloutView before = RolloutResolver.toControl(server, rollout);
             Supplier<ActionPlanView> request =
@@ -109,14 +114,14 @@ final class RolloutControlOptions {
                 options.printPlan(cli, plan, ActionPlanView::new, ActionPlanText::of);
             } else {
                 ActionPlanView plan = PlanRequests.show(cli, request);
-                confirmation.ask(
-                        cli,
-                        "rollback "
-                                + RolloutWatch.line(before)
-                                + ActionPlanText.despiteLostMasking(List.of(plan)));
+                String loss = ActionPlanText.despiteLostMasking(List.of(plan));
+                confirmation.ask(cli, "rollback " + RolloutWatch.line(before) + loss);
+                Map<String, Value> consent =
+                        UnmaskedOption.field(
+                                allowsUnmasked || (!confirmation.isSkipped() && !loss.isEmpty()));
                 options.print(
                         cli,
-                        send(server, "rollback", RolloutView.ROLLBACK_ROLLOUT, before, Map.of()),
+                        send(server, "rollback", RolloutView.ROLLBACK_ROLLOUT, before, consent),
                         after ->
                                 RolloutWatch.line(after)
                                         + "\n"

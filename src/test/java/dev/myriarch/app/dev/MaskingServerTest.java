@@ -101,7 +101,9 @@ final class MaskingServerTest {
                                     api.get("/rollouts/" + rollout + "/changes"),
                                     "items.0.steps.0.arguments.0.to"))
                     .isEqualTo("[cards, emails]");
-            myrctl(fleet, "rollout rollback --yes " + rollout);
+            assertThat(myrctl(fleet, "rollout rollback --dry-run " + rollout))
+                    .contains("which would lose masking; without your consent");
+            myrctl(fleet, "rollout rollback --yes --allow-unmasked " + rollout);
             awaitStatus(fleet, "stopped_rollout");
             assertThat(myrctl(fleet, "status")).contains("! linux-hosts: " + MISSING);
 

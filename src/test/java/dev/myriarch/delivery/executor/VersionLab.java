@@ -257,7 +257,7 @@ public final class VersionLab implements AutoCloseable {
                                         new FlowStorePg(database()),
                                         new RenderedConfigStorePg(database())::find),
                                 (_, _) -> false,
-                                (_, _) -> List.of()),
+                                FleetInDatabase.rollbacks(database(), snapshot, clock)),
                         bus,
                         clock,
                         this::surroundings,

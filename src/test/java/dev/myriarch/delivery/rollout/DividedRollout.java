@@ -6,6 +6,7 @@ import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.TargetView;
+import dev.myriarch.delivery.rollout.engine.RolloutDecider;
 import dev.myriarch.delivery.rollout.engine.TargetStarter;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
@@ -46,6 +47,11 @@ public record DividedRollout(Supplier<RolloutView> whole, Consumer<Decision> wri
                 .filter(each -> needed.laterWaves() || each.wave() <= rollout.state().currentWave())
                 .forEach(each -> statuses.put(each.agent(), each.state().status()));
         return statuses;
+    }
+
+    @Override
+    public Decision decide(RolloutView view, EngineEvent tick, Instant now) {
+        return RolloutDecider.decide(view, tick, now);
     }
 
     @Override

@@ -20,6 +20,8 @@ import dev.myriarch.delivery.rollout.controller.Canaries;
 import dev.myriarch.delivery.rollout.controller.DeclarationHistory;
 import dev.myriarch.delivery.rollout.controller.EffectDispatcher;
 import dev.myriarch.delivery.rollout.controller.RequestedRollouts;
+import dev.myriarch.delivery.rollout.controller.RollbackGuard;
+import dev.myriarch.delivery.rollout.controller.RollbackTargets;
 import dev.myriarch.delivery.rollout.controller.RolloutExpectations;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.controller.StoppedAgents;
@@ -171,6 +173,23 @@ public final class FleetInDatabase implements AutoCloseable {
         newAssignment().reassignAffected(new AffectedAgents.All());
     }
 
+    public static RollbackGuard rollbacks(
+            Database database, ActiveSnapshot snapshot, InstantSource clock) {
+        var agents = new AgentStorePg(database);
+        var rendered = new RenderedConfigStorePg(database);
+        RevisionCache revisions = TestRevisions.cache(database, clock);
+        return new RollbackGuard(
+                snapshot,
+                new RollbackTargets(
+                        new FleetRenderer(agents, revisions),
+                        revisions,
+                        new RolloutStorePg(database),
+                        new HeldChanges(agents, revisions, rendered),
+                        new MaskingComparer(rendered)),
+                new RolloutViewsPg(database),
+                config -> rendered.put(config, clock.instant()));
+    }
+
     /** Another replica of the same cluster. */
     public RolloutRunner replica() {
         return replica(database());
@@ -201,7 +220,7 @@ public final class FleetInDatabase implements AutoCloseable {
                                 new FlowStorePg(database),
                                 new RenderedConfigStorePg(database)::find),
                         new WithdrawnPromotions(promotionStore()),
-                        (_, _) -> List.of()),
+                        rollbacks(database, snapshot, clock)),
                 bus,
                 clock,
                 () -> RolloutView.Surroundings.calm(Duration.ZERO).with(availability()),

@@ -2,19 +2,20 @@ package dev.myriarch.delivery.recovery.plan;
 
 import dev.myriarch.delivery.recovery.FleetDiff;
 import dev.myriarch.delivery.rollout.KeptChangeNote;
+import dev.myriarch.delivery.rollout.RollbackNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutTarget;
-import dev.myriarch.delivery.rollout.controller.JoinedTargets;
 import dev.myriarch.delivery.rollout.controller.OwnCommits;
+import dev.myriarch.delivery.rollout.controller.RollbackScope;
+import dev.myriarch.delivery.rollout.controller.RollbackTargets;
 import dev.myriarch.delivery.rollout.controller.RolloutCommits;
 import dev.myriarch.delivery.rollout.engine.RollbackRules;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetSource;
-import dev.myriarch.fleet.assignment.JoinedAgents;
 import dev.myriarch.fleet.assignment.MaskingComparer;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -33,54 +34,43 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Plans the rollback of a rollout, in which each agent returns to what it had before. Thread-safe.
  */
-public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
+public record RollbackPlanner(
+        ActionPlanner planner, RolloutCommits links, RollbackTargets targets) {
     /**
      * @param isOver ends the comparison of a large fleet
      */
     public ActionPlan plan(Snapshot active, Rollout rollout, BooleanSupplier isOver) {
-        JoinedTargets joined =
-                JoinedTargets.find(
-                        new JoinedAgents(
-                                planner.context().renderer(), planner.context().revisions()),
-                        active,
-                        rollout);
-        List<RolloutTarget> due =
-                Stream.concat(
-                                planner.context().rollouts().outcomes(rollout.id()).stream(),
-                                joined.targets().stream())
-                        .filter(each -> RollbackRules.isDue(each) || RollbackRules.isLost(each))
-                        .toList();
         return planner.plan(
                 active,
                 rollout.change().kind() == RolloutKind.CONFIG && !rollout.isRestart()
-                        ? ofConfiguration(active, rollout, due, joined, isOver)
-                        : ofOtherKind(rollout, due));
+                        ? ofConfiguration(active, rollout, targets.scope(active, rollout), isOver)
+                        : ofOtherKind(rollout));
     }
 
-    private ActionTarget ofOtherKind(Rollout rollout, List<RolloutTarget> due) {
+    private ActionTarget ofOtherKind(Rollout rollout) {
+        long due =
+                planner.context().rollouts().outcomes(rollout.id()).stream()
+                        .filter(each -> RollbackRules.isDue(each) || RollbackRules.isLost(each))
+                        .count();
         List<FleetCommit> own =
                 OwnCommits.read(planner.history(), links, List.of(rollout)).of(rollout.id());
         return new ActionTarget(
                 rollout.change().fleet(),
                 Optional.empty(),
                 new CommitDelta(own.reversed(), List.of(), List.of(), true),
-                diff(rollout, due.size(), List.of(), JoinedTargets.NONE),
+                diff(rollout, (int) due, List.of(), RollbackScope.NONE),
                 List.of(),
                 List.of(),
                 List.of());
     }
 
     private ActionTarget ofConfiguration(
-            Snapshot active,
-            Rollout rollout,
-            List<RolloutTarget> due,
-            JoinedTargets joined,
-            BooleanSupplier isOver) {
+            Snapshot active, Rollout rollout, RollbackScope scope, BooleanSupplier isOver) {
+        List<RolloutTarget> due = scope.hosts().stream().map(RollbackScope.Host::target).toList();
         String fleet = rollout.change().fleet();
         Set<AgentId> kept = planner.context().store().keptAfterRestore(fleet);
         List<RolloutTarget> returning =
@@ -95,13 +85,15 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                 previous.flatMap(each -> history.source(each, history.of(fleet).nameIn(each)));
         // After a replaced or aborted rollout, agents had something else than the last good
         // revision.
-        Optional<String> keptChange = KeptChangeNote.of(rollout);
+        Optional<String> keptChange = KeptChangeNote.of(rollout).filter(_ -> scope.keepsRevision());
         Optional<String> to =
                 previous.filter(_ ->
                         keptChange.isEmpty()
                                 && source.filter(each -> renders(each, fleet, returning, isOver))
                                         .isPresent());
-        List<String> warnings = new ArrayList<>(keptChange.stream().toList());
+        List<String> warnings = new ArrayList<>(masking(scope));
+        keptChange.ifPresent(warnings::add);
+        scope.holdText().ifPresent(warnings::add);
         if (returning.size() < due.size()) {
             warnings.add(
                     Plural.of(due.size() - returning.size(), "agent")
@@ -119,7 +111,7 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                                 skipsAll
                                         ? new CommitDelta(List.of(), List.of(), List.of(), true)
                                         : CommitDelta.UNKNOWN),
-                diff(rollout, returning.size(), changes(fleet, returning), joined),
+                diff(rollout, returning.size(), changes(scope, returning), scope),
                 source.flatMap(each -> active.fleet(fleet).map(now -> each.unenforced(active, now)))
                         .orElse(List.of()),
                 List.of(),
@@ -143,24 +135,36 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                                         .isPresent());
     }
 
-    /** A target that has not started still has the configuration of a replaced rollout. */
-    private List<RolloutStore.RefChange> changes(String fleet, List<RolloutTarget> targets) {
-        Set<AgentId> notStarted =
-                targets.stream()
-                        .filter(each -> each.state().startedAt().isEmpty())
-                        .map(RolloutTarget::agent)
-                        .collect(Collectors.toSet());
-        Map<AgentId, String> desired = new HashMap<>();
-        if (!notStarted.isEmpty()) {
-            planner.context()
-                    .renderer()
-                    .members(fleet)
-                    .filter(agent -> notStarted.contains(agent.id()))
-                    .forEach(agent ->
-                            agent.assignment()
-                                    .desired()
-                                    .ifPresent(hash -> desired.put(agent.id(), hash.hex())));
+    /** Both groups of hosts that the plan's loss of masking is about. */
+    private static List<String> masking(RollbackScope scope) {
+        List<String> texts = new ArrayList<>();
+        RollbackNotes.Hosts unmasked = scope.with(RollbackScope.Masking.LOST);
+        if (!unmasked.isEmpty()) {
+            texts.add(
+                    "the rollback removes masking from %s in any case, because the change has failed or not yet succeeded there"
+                            .formatted(unmasked.text()));
         }
+        RollbackNotes.Hosts masked = scope.with(RollbackScope.Masking.NEEDS_CONSENT);
+        if (!masked.isEmpty()) {
+            texts.add(
+                    "the change has succeeded on %s, which would lose masking; without your consent (--allow-unmasked in a script), it stays there"
+                            .formatted(masked.text()));
+        }
+        return texts;
+    }
+
+    /** A target that has not started still has the configuration of a replaced rollout. */
+    private static List<RolloutStore.RefChange> changes(
+            RollbackScope scope, List<RolloutTarget> targets) {
+        Map<AgentId, String> desired =
+                scope.hosts().stream()
+                        .filter(each ->
+                                each.target().state().startedAt().isEmpty()
+                                        && !each.offered().isEmpty())
+                        .collect(
+                                Collectors.toMap(
+                                        each -> each.target().agent(),
+                                        RollbackScope.Host::offered));
         Map<RolloutTarget.Refs, List<RolloutTarget>> groups =
                 targets.stream()
                         .collect(
@@ -186,9 +190,9 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
             Rollout rollout,
             int changed,
             List<RolloutStore.RefChange> changes,
-            JoinedTargets joined) {
+            RollbackScope scope) {
         Map<ConfigHash, FleetDiff.Config> configs = new HashMap<>();
-        joined.previous()
+        scope.configs()
                 .forEach((hash, config) ->
                         configs.put(hash, new FleetDiff.Config(config.body(), config.steps())));
         MaskingComparer comparer = planner.context().requested().masking();
@@ -197,12 +201,13 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
             var had = new ConfigHash(each.refs().from());
             var next = new ConfigHash(each.refs().to());
             masking.add(
-                    Optional.ofNullable(joined.previous().get(next))
+                    Optional.ofNullable(scope.configs().get(next))
                             .map(config -> comparer.between(had, config))
                             .orElseGet(() -> comparer.between(had, next)));
         }
         return new FleetDiff(
-                rollout.counts().total() + joined.targets().size(),
+                rollout.counts().total()
+                        + (int) scope.hosts().stream().filter(RollbackScope.Host::isAdded).count(),
                 true,
                 changed,
                 0,

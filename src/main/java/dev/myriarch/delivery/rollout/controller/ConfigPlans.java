@@ -201,7 +201,8 @@ public final class ConfigPlans {
                                 each -> RolloutPlanner.plan(each, unverified, clock.instant())),
                         () ->
                                 view.live()
-                                        .map(live -> stores.joiners().of(current, live.rollout()))
+                                        .map(live ->
+                                                stores.rollbacks().joined(current, live.rollout()))
                                         .orElse(List.of()));
         return gated(
                 current, fleet, view, new MovedTargets(stores.moved(), current, view).flag(plan));

@@ -2,82 +2,19 @@ package dev.myriarch.delivery.rollout.controller;
 
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.Rollout;
-import dev.myriarch.delivery.rollout.RolloutChange;
-import dev.myriarch.delivery.rollout.RolloutEvent;
-import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Decision;
-import dev.myriarch.fleet.assignment.AssignmentHistory;
-import dev.myriarch.fleet.assignment.FleetSource;
-import dev.myriarch.fleet.assignment.JoinedAgents;
-import dev.myriarch.fleet.assignment.JoinedAgents.Joined;
-import dev.myriarch.fleet.assignment.RenderedConfigStore;
-import dev.myriarch.fleet.assignment.RenderedConfigStore.RenderedConfig;
-import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.lib.base.Plural;
 import dev.myriarch.platform.domain.AgentId;
-import dev.myriarch.platform.domain.ConfigHash;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/**
- * The targets that a rollback adds for {@link JoinedAgents}, and the configurations that they
- * return to.
- */
-public record JoinedTargets(List<RolloutTarget> targets, Map<ConfigHash, RenderedConfig> previous) {
-    public static final JoinedTargets NONE = new JoinedTargets(List.of(), Map.of());
-
-    /**
-     * Finds no targets for a revert, whose rollback would give the reverted change to further
-     * agents.
-     */
-    public static JoinedTargets find(JoinedAgents agents, Snapshot active, Rollout rollout) {
-        if (rollout.change().kind() != RolloutKind.CONFIG
-                || rollout.purpose() != RolloutPurpose.CHANGE) {
-            return NONE;
-        }
-        String fleet = rollout.change().fleet();
-        AssignmentHistory history = agents.revisions().before(active);
-        Optional<FleetSource> before =
-                RolloutPurpose.previousRevision(rollout)
-                        .flatMap(each -> history.source(each, history.of(fleet).nameIn(each)));
-        Optional<FleetSource> changed = history.source(rollout.change().to(), fleet);
-        if (before.isEmpty() || changed.isEmpty()) {
-            return NONE;
-        }
-        List<Joined> joined = agents.of(rollout.id().uuid(), before.get(), changed.get());
-        return new JoinedTargets(
-                joined.stream().map(each -> target(rollout, each)).toList(),
-                joined.stream()
-                        .map(Joined::previous)
-                        .collect(
-                                Collectors.toMap(
-                                        RenderedConfig::hash, each -> each, (first, _) -> first)));
-    }
-
-    private static RolloutTarget target(Rollout rollout, Joined joined) {
-        RolloutTarget planned =
-                RolloutTarget.planned(
-                        joined.agent(),
-                        rollout.state().currentWave(),
-                        joined.hostName(),
-                        new RolloutTarget.Refs(
-                                joined.previous().hash().hex(), joined.offered().hex()),
-                        rollout.state().updatedAt());
-        return planned.with(planned.state(), Observations.NONE.marked(Observations.Mark.UNPROVEN));
-    }
-
-    /** Returns the targets once their configurations can be offered. */
-    public List<RolloutTarget> stored(RenderedConfigStore store, Instant now) {
-        previous.values().forEach(each -> store.put(each, now));
-        return targets;
-    }
+/** Passes the rollback targets of agents that joined with a change on to the next rollout. */
+final class JoinedTargets {
+    private JoinedTargets() {}
 
     /**
      * No wave has judged the change on an agent that joined with it. So a rollout that supersedes
@@ -124,21 +61,5 @@ public record JoinedTargets(List<RolloutTarget> targets, Map<ConfigHash, Rendere
                                                     .marked(Observations.Mark.UNPROVEN));
                 })
                 .toList();
-    }
-
-    static Decision addition(Rollout rollout, List<RolloutTarget> targets, Instant now) {
-        String text =
-                "the rollback includes %s that joined the fleet with the change"
-                        .formatted(Plural.of(targets.size(), "agent"));
-        List<RolloutChange> changes =
-                List.of(
-                        new RolloutChange.AddTargets(targets),
-                        new RolloutChange.AddEvent(
-                                RolloutEvent.bySystem(now, "targets_added", text)));
-        return new Decision(
-                List.of(new Change.OfRollout(rollout.id(), rollout.state().updatedAt(), changes)),
-                List.of(),
-                Optional.of(now),
-                text);
     }
 }

@@ -5,8 +5,8 @@ import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
-import dev.myriarch.delivery.rollout.engine.RolloutDecider;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,6 +28,9 @@ public record PartialTick(TargetWorkQueue queue, Store store, InstantSource cloc
         /** See {@code RolloutViews.requested}. */
         List<AgentId> requested(Rollout rollout);
 
+        /** See {@link RollbackGuard#decide}. */
+        Decision decide(RolloutView view, EngineEvent tick, Instant now);
+
         /** False when somebody else was faster. */
         boolean write(Decision decision);
     }
@@ -41,14 +44,14 @@ public record PartialTick(TargetWorkQueue queue, Store store, InstantSource cloc
         TargetWorkQueue.Part part = queue.next(bare, begin, () -> store.statuses(bare.rollout()));
         RolloutView view = store.with(bare, part.agents());
         Instant now = clock.instant();
-        Decision decision = RolloutDecider.decide(view, part.tick(), now);
+        Decision decision = store.decide(view, part.tick(), now);
         if (bare.rollout().change().kind().isVersioned()
                 && decision.rolloutChanges().anyMatch(RolloutChange.EndTargets.class::isInstance)) {
             // A rollback begins, and has to cancel all that the executor was asked for.
             List<AgentId> agents = new ArrayList<>(part.agents());
             agents.addAll(store.requested(bare.rollout()));
             view = store.with(bare, agents);
-            decision = RolloutDecider.decide(view, part.tick(), now);
+            decision = store.decide(view, part.tick(), now);
         }
         if (!store.write(withoutUpdates(decision))) {
             return Optional.empty();

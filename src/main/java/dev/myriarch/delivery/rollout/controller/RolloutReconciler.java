@@ -4,7 +4,6 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
-import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.decision.Decision;
@@ -20,14 +19,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -55,7 +52,7 @@ final class RolloutReconciler {
     private final Function<RolloutId, Surroundings> surroundings;
     private final Predicate<Rollout> awaitsPlan;
     private final Predicate<RolloutView> updateFreezes;
-    private final Function<Rollout, List<RolloutTarget>> joined;
+    private final RollbackGuard rollbacks;
     private final Predicate<Decision> write;
     private final BoundedCycle<RolloutId> cycle;
 
@@ -69,9 +66,6 @@ final class RolloutReconciler {
 
     /** Guarded by {@link #starts}. */
     private final Map<RolloutId, TargetWorkQueue> workQueues = new HashMap<>();
-
-    /** The rollbacks whose {@link JoinedTargets} were looked for. Guarded by {@link #starts}. */
-    private final Set<RolloutId> searched = new HashSet<>();
 
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private Optional<String> mark = Optional.empty();
@@ -94,14 +88,14 @@ final class RolloutReconciler {
             Function<RolloutId, Surroundings> surroundings,
             Predicate<Rollout> awaitsPlan,
             Predicate<RolloutView> updateFreezes,
-            Function<Rollout, List<RolloutTarget>> joined,
+            RollbackGuard rollbacks,
             Predicate<Decision> write) {
         this.views = views;
         this.clock = clock;
         this.surroundings = surroundings;
         this.awaitsPlan = awaitsPlan;
         this.updateFreezes = updateFreezes;
-        this.joined = joined;
+        this.rollbacks = rollbacks;
         this.write = write;
         this.cycle = new BoundedCycle<>("the rollout tick", clock);
     }
@@ -177,7 +171,7 @@ final class RolloutReconciler {
             hasEnded.set(true);
         }
         workQueues.keySet().retainAll(ids);
-        searched.retainAll(ids);
+
         for (Moving rollout : moving) {
             if (!rollout.news().isEmpty()) {
                 quiet.remove(rollout.id());
@@ -230,33 +224,19 @@ final class RolloutReconciler {
         if (around.readOnly() && bare.rollout().change().kind().isVersioned()) {
             return Optional.of(RolloutDecider.decide(bare, new EngineEvent.Tick(), begin));
         }
-        if (addsJoinedTargets(bare.rollout())) {
+        Optional<Decision> start = rollbacks.start(bare, clock.instant());
+        if (start.isPresent()) {
+            boolean _ = write.test(start.get());
             return Optional.empty();
         }
         TargetWorkQueue workQueue = workQueueOf(id);
         return workQueue.divides(bare)
-                ? new PartialTick(workQueue, new Stored(views, write), clock).decide(bare, begin)
+                ? new PartialTick(workQueue, new Stored(views, rollbacks, write), clock)
+                        .decide(bare, begin)
                 : decideWhole(bare);
     }
 
-    /**
-     * Adds the {@link JoinedTargets} to a rollback, and returns whether there are any. It searches
-     * only once: that reads the whole fleet, and agents that join later do not get the change.
-     */
-    private boolean addsJoinedTargets(Rollout rollout) {
-        if (rollout.state().status() != RolloutStatus.ROLLING_BACK
-                || searched.contains(rollout.id())) {
-            return false;
-        }
-        List<RolloutTarget> targets = joined.apply(rollout);
-        if (targets.isEmpty()
-                || write.test(JoinedTargets.addition(rollout, targets, clock.instant()))) {
-            searched.add(rollout.id());
-        }
-        return !targets.isEmpty();
-    }
-
-    private record Stored(RolloutViews views, Predicate<Decision> writer)
+    private record Stored(RolloutViews views, RollbackGuard rollbacks, Predicate<Decision> writer)
             implements PartialTick.Store {
         @Override
         public RolloutView with(RolloutView view, List<AgentId> targets) {
@@ -274,6 +254,11 @@ final class RolloutReconciler {
         }
 
         @Override
+        public Decision decide(RolloutView view, EngineEvent tick, Instant now) {
+            return rollbacks.decide(view, tick, now);
+        }
+
+        @Override
         public boolean write(Decision decision) {
             return writer.test(decision);
         }
@@ -282,7 +267,7 @@ final class RolloutReconciler {
     private Optional<Decision> decideWhole(RolloutView bare) {
         RolloutView view = views.whole(bare);
         Instant now = clock.instant();
-        Decision decision = RolloutDecider.decide(view, new EngineEvent.Tick(), now);
+        Decision decision = rollbacks.decide(view, new EngineEvent.Tick(), now);
         boolean isLast =
                 write.test(withoutWakeTime(view, decision))
                         && decision.wakeAt().filter(at -> !at.isAfter(now)).isEmpty();

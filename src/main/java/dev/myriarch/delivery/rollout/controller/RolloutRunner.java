@@ -7,7 +7,6 @@ import dev.myriarch.delivery.rollout.RolloutAuthors;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStore;
-import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.DecisionStore;
 import dev.myriarch.delivery.rollout.decision.Effect;
@@ -84,13 +83,7 @@ public final class RolloutRunner {
             Rejections rejections,
             Canaries canaries,
             Withdrawals withdrawals,
-            Joiners joiners) {}
-
-    /** Prepares the {@link JoinedTargets} of a rollback. */
-    @FunctionalInterface
-    public interface Joiners {
-        List<RolloutTarget> of(Snapshot active, Rollout rollout);
-    }
+            RollbackGuard rollbacks) {}
 
     /** The revisions that were promoted and wait again, although no commit has reverted them. */
     @FunctionalInterface
@@ -143,8 +136,12 @@ public final class RolloutRunner {
                         this::around,
                         this::hasLostItsFleet,
                         this::updateFreezes,
-                        this::joinedTargets,
+                        stores.rollbacks(),
                         decision -> writer.write(decision, SYSTEM));
+    }
+
+    public RollbackTargets rollbackTargets() {
+        return stores.rollbacks().targets();
     }
 
     public Planning planning() {
@@ -193,12 +190,6 @@ public final class RolloutRunner {
                         .flatMap(active -> FreezeUpdates.decide(view, active, clock.instant()));
         update.ifPresent(decision -> writer.write(decision, GITOPS));
         return update.isPresent();
-    }
-
-    private List<RolloutTarget> joinedTargets(Rollout rollout) {
-        return snapshot.current()
-                .map(active -> stores.joiners().of(active, rollout))
-                .orElse(List.of());
     }
 
     private Surroundings around(RolloutId id) {
@@ -298,7 +289,7 @@ public final class RolloutRunner {
             if (view.isEmpty()) {
                 return;
             }
-            Decision decision = RolloutDecider.decide(view.get(), event, clock.instant());
+            Decision decision = stores.rollbacks().decide(view.get(), event, clock.instant());
             if (writer.write(decision, SYSTEM)) {
                 onWritten.accept(view.get(), decision);
                 return;

@@ -19,22 +19,22 @@ public final class LastGood {
      * which the agent has not succeeded, it is that rollout's own rollback target, which each
      * rollout passes on to the next. Empty when no working configuration is known.
      */
-    public static String config(FleetView view, Candidate candidate) {
+    public static String config(Candidate candidate) {
         AgentView agent = candidate.agent();
         if (agent.wanted().restore() == AgentView.Restore.DUE) {
             return "";
         }
-        String good = MissedRevert.config(view, candidate).orElseGet(() -> own(candidate));
+        String good = own(candidate);
         return TargetRefMatcher.is(agent.wanted().failed(), good) ? "" : good;
     }
 
     /** The rollback target among the configurations that the agent has been offered. */
-    static String own(Candidate candidate) {
+    private static String own(Candidate candidate) {
         AgentView agent = candidate.agent();
         String offered = agent.wanted().desired().map(ConfigHash::hex).orElse("");
         return candidate
                 .latest()
-                .filter(latest -> !latest.target().observations().hasMissedRevert())
+
                 // What a revert replaced is the reverted change.
                 .filter(latest ->
                         !latest.isRevert() || !latest.target().refs().to().equals(offered))

@@ -180,7 +180,8 @@ final class ApplyRules {
                     ABORTED,
                     SUPERSEDED,
                     ROLLBACK,
-                    NOTHING_BEFORE ->
+                    NOTHING_BEFORE,
+                    KEEPS_MASKING ->
                     false;
         };
     }

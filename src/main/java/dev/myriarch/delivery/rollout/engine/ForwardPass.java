@@ -137,7 +137,7 @@ public final class ForwardPass {
     /** A wave has failed; the policy says what happens. */
     static void stop(RolloutDraft draft, String text) {
         if (draft.context().policy().onFailure() == OnFailure.ROLLBACK) {
-            RollbackPass.begin(draft, text);
+            RollbackPass.begin(draft, text, false);
         } else {
             pause(draft, text);
         }

@@ -208,7 +208,7 @@ public final class OperatorSteps {
                                         RollbackRules.repeated(target, draft.context().now()))));
             }
         }
-        RollbackPass.begin(draft, text("rolled back", request));
+        RollbackPass.begin(draft, text("rolled back", request), request.allowUnmasked());
     }
 
     /** Returns false if there is neither a target nor a failed wave check to retry. */

@@ -2,6 +2,8 @@ package dev.myriarch.delivery.rollout.engine;
 
 import dev.myriarch.delivery.rollout.KeptChangeNote;
 import dev.myriarch.delivery.rollout.Observations;
+import dev.myriarch.delivery.rollout.RollbackNotes;
+import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -38,8 +40,14 @@ public final class RollbackPass {
 
     private RollbackPass() {}
 
-    /** From now on each tick goes on with it. */
-    static void begin(RolloutDraft draft, String text) {
+    /**
+     * From now on each tick goes on with it.
+     *
+     * @param allowsUnmasked whether a person has consented to the loss of masking
+     */
+    static void begin(RolloutDraft draft, String text, boolean allowsUnmasked) {
+        draft.note(notes ->
+                notes.withProgress(each -> each.with(RollbackNotes.begun(allowsUnmasked))));
         ExecutorSteps.cancelAsked(draft);
         includeMerging(draft);
         draft.change(
@@ -112,13 +120,18 @@ public final class RollbackPass {
     }
 
     private static void end(RolloutDraft draft, int lost) {
+        Rollout rollout = draft.context().rollout();
+        List<String> parts = new ArrayList<>(draft.notes().progress().rollback().texts(rollout));
+        parts.addFirst(
+                lost == 0
+                        ? KeptChangeNote.afterRollback(rollout, hasSkipped(draft))
+                        : lost + " agents could not be rolled back");
+        String text = String.join("; ", parts);
         if (lost == 0) {
-            String text =
-                    KeptChangeNote.afterRollback(draft.context().rollout(), hasSkipped(draft));
             draft.set(RolloutStatus.ROLLED_BACK, "rolled_back", "info", text);
             draft.notify("rollout.rolled_back", text);
         } else {
-            String text = lost + " agents could not be rolled back";
+
             draft.set(RolloutStatus.FAILED, "failed", "error", text);
             draft.notify("rollout.failed", text);
         }

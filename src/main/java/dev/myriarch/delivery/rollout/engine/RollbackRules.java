@@ -28,6 +28,9 @@ public final class RollbackRules {
 
     /** Whether the target still has to be rolled back. */
     public static boolean isDue(RolloutTarget target) {
+        if (keepsMasking(target)) {
+            return false;
+        }
         if (target.observations().isUnproven()) {
             return target.state().status() != TargetStatus.CANCELLED;
         }
@@ -37,6 +40,37 @@ public final class RollbackRules {
         return target.state().startedAt().isPresent()
                 && wasStarted
                 && target.observations().returningSince().isEmpty();
+    }
+
+    /** Whether a rollback has left it out for its masking. */
+    public static boolean keepsMasking(RolloutTarget target) {
+        return target.state().reason().equals(TargetReason.KEEPS_MASKING.text());
+    }
+
+    /**
+     * The target as one that a rollback leaves out for its masking, or includes again. One that has
+     * succeeded stays so: the next rollout must compare its masking with what the host runs.
+     */
+    public static RolloutTarget keepingMasking(RolloutTarget target, boolean keeps, Instant now) {
+        if (keeps == keepsMasking(target)) {
+            return target;
+        }
+        RolloutTarget.State state = target.state();
+        boolean hasStarted = state.startedAt().isPresent();
+        if (keeps) {
+            return target.with(
+                    state.ended(
+                            hasStarted ? TargetStatus.SUCCEEDED : TargetStatus.CANCELLED,
+                            TargetReason.KEEPS_MASKING.text(),
+                            "not rolled back, because the agent would lose masking",
+                            now),
+                    target.observations().marked(Observations.Mark.NONE));
+        }
+        return hasStarted
+                ? target.with(state.ended(TargetStatus.SUCCEEDED, "", "", now))
+                : target.with(
+                        state.waiting(TargetStatus.PENDING, "", ""),
+                        target.observations().marked(Observations.Mark.UNPROVEN));
     }
 
     /** Whether its rollback has started and not finished. */

@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.OperatorOverride;
 import dev.myriarch.delivery.rollout.PauseNotes;
 import dev.myriarch.delivery.rollout.PlanNotes;
 import dev.myriarch.delivery.rollout.ProgressNotes;
+import dev.myriarch.delivery.rollout.RollbackNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutAuthors;
 import dev.myriarch.delivery.rollout.RolloutFlag;
@@ -80,7 +81,8 @@ public final class RolloutNotesJson {
         NOTIFIED_BACKLOG_WAVE("backlogNotifiedWave"),
         ACKNOWLEDGED_UNHEALTHY("acknowledgedUnhealthyBefore"),
         EARLIER_COMPLETIONS("earlierCompletions"),
-        MASKING("maskingLosses");
+        MASKING("maskingLosses"),
+        ROLLBACK("rollback");
 
         final String stored;
 
@@ -261,7 +263,20 @@ public final class RolloutNotesJson {
                     number(Key.ACKNOWLEDGED_UNHEALTHY).orElse(0),
                     json.texts(Key.EARLIER_COMPLETIONS.stored).stream()
                             .map(Instant::parse)
-                            .toList());
+                            .toList(),
+                    object(Key.ROLLBACK).map(Reader::rollback).orElse(RollbackNotes.NONE));
+        }
+
+        private static RollbackNotes rollback(JsonObject note) {
+            return new RollbackNotes(
+                    note.flag("allowUnmasked"),
+                    note.flag("compared"),
+                    hosts(note.object("masked")),
+                    hosts(note.object("unmasked")));
+        }
+
+        private static RollbackNotes.Hosts hosts(JsonObject hosts) {
+            return new RollbackNotes.Hosts(count(hosts, "count"), hosts.texts("examples"));
         }
 
         private boolean has(Key key) {
@@ -402,6 +417,29 @@ public final class RolloutNotesJson {
                 put(Key.ACKNOWLEDGED_UNHEALTHY, Value.of(progress.acknowledgedUnhealthy()));
             }
             texts(Key.EARLIER_COMPLETIONS, progress.earlierCompletions());
+            RollbackNotes rollback = progress.rollback();
+            if (!rollback.equals(RollbackNotes.NONE)) {
+                mapping(
+                        Key.ROLLBACK,
+                        Map.of(
+                                "allowUnmasked",
+                                Value.of(rollback.allowsUnmasked()),
+                                "compared",
+                                Value.of(rollback.isCompared()),
+                                "masked",
+                                hosts(rollback.masked()),
+                                "unmasked",
+                                hosts(rollback.unmasked())));
+            }
+        }
+
+        private static Value hosts(RollbackNotes.Hosts hosts) {
+            return new Value.Mapping(
+                    Map.of(
+                            "count",
+                            Value.of(hosts.count()),
+                            "examples",
+                            Value.ofTexts(hosts.examples())));
         }
 
         private void text(Key key, Optional<?> value) {

@@ -19,7 +19,6 @@ import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.decision.FleetView.Candidate;
 import dev.myriarch.delivery.rollout.decision.FleetView.Goal;
 import dev.myriarch.delivery.rollout.decision.LastGood;
-import dev.myriarch.delivery.rollout.decision.MissedRevert;
 import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
 import dev.myriarch.delivery.rollout.plan.WaveAssignment.Availability;
 import dev.myriarch.delivery.rollout.plan.WaveAssignment.Member;
@@ -210,7 +209,7 @@ final class NewRollout {
                                             hex(agent.wanted().desired()),
                                             hex(agent.wanted().desired()))
                                     : new Refs(
-                                            LastGood.config(view, candidate),
+                                            LastGood.config(candidate),
                                             hex(agent.wanted().assigned()));
                     case VERSION -> DistributionMoves.refs(view.goal().orElseThrow(), agent);
                     case SUPERVISOR, UPDATER, CONNECTION, SECRETS ->
@@ -226,10 +225,7 @@ final class NewRollout {
     }
 
     private static Observations.Mark mark(FleetView view, Candidate candidate, Refs refs) {
-        if (view.kind() == RolloutKind.CONFIG
-                && MissedRevert.config(view, candidate).equals(Optional.of(refs.from()))) {
-            return Observations.Mark.MISSED_REVERT;
-        }
+
         return isUnproven(view, candidate, refs)
                 ? Observations.Mark.UNPROVEN
                 : Observations.Mark.NONE;

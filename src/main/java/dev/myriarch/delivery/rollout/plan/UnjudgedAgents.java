@@ -71,7 +71,7 @@ final class UnjudgedAgents {
                         .isEmpty()) {
             return false;
         }
-        String good = LastGood.config(view, candidate);
+        String good = LastGood.config(candidate);
         return agent.wanted()
                 .assigned()
                 .map(ConfigHash::hex)

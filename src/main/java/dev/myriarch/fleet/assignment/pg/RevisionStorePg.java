@@ -114,24 +114,43 @@ public final class RevisionStorePg implements RevisionStore {
 
     private static final String MEMBERS = "SELECT id FROM agents WHERE fleet_name = ? ORDER BY id";
 
-    /** An offer sets {@code failures_count_from} to its time. */
-    private static final String OFFERED_OUTSIDE =
+    
+    /** A rollout, and those from the same good revision up to it, also before a rename. */
+    private static final String EARLIER =
             """
             WITH r AS (SELECT * FROM rollouts WHERE id = ?),
             earlier AS MATERIALIZED (
-              SELECT e.id, e.created_at FROM r JOIN rollouts e ON e.fleet = r.fleet AND e.kind = r.kind
+              SELECT e.id, e.created_at, e.status FROM r JOIN rollouts e ON e.kind = r.kind
+                AND e.fleet = ANY (r.fleet || ARRAY(SELECT declared_as FROM fleet_revisions WHERE fleet = r.fleet))
               WHERE e.purpose = 'change' AND e.created_at <= r.created_at
                 AND e.annotations -> 'previousRevision' = r.annotations -> 'previousRevision')
-            SELECT a.id FROM r JOIN agents a ON a.fleet_name = r.fleet
-            WHERE a.desired_fleet = r.fleet
-              AND (a.failures_count_from >= r.created_at
-                OR a.failures_count_from >= (SELECT min(created_at) FROM earlier)
-                  AND (SELECT true FROM earlier e WHERE (SELECT t.started_at IS NOT NULL OR t.status = 'succeeded'
-                    FROM rollout_targets t WHERE t.rollout_id = e.id AND t.agent_id = a.id) LIMIT 1) IS NULL)
-              AND (SELECT true FROM rollout_targets t WHERE t.rollout_id = r.id AND t.agent_id = a.id) IS NULL
-              AND (SELECT true FROM rollout_targets t WHERE t.agent_id = a.id AND t.status IN ('rolled_back', 'failed')
-                AND t.from_ref = a.desired_config_hash LIMIT 1) IS NULL
             """;
+
+    private static final String CHANGED_OUTSIDE =
+            EARLIER
+                    + """
+                    SELECT a.id, bool_or(t.status = 'succeeded') AS succeeded
+                    FROM r JOIN earlier e ON e.status = 'superseded' JOIN rollout_targets t ON t.rollout_id = e.id
+                      JOIN agents a ON a.id = t.agent_id AND a.fleet_name = r.fleet AND a.desired_config_hash = t.to_ref
+                    WHERE t.started_at IS NOT NULL
+                      AND (SELECT true FROM rollout_targets own WHERE own.rollout_id = r.id AND own.agent_id = a.id) IS NULL
+                    GROUP BY a.id
+                    """;
+
+    /** An offer sets {@code failures_count_from} to its time. */
+private static final String OFFERED_OUTSIDE =
+            EARLIER
+                    + """
+                    SELECT a.id FROM r JOIN agents a ON a.fleet_name = r.fleet
+                    WHERE a.desired_fleet = r.fleet
+                      AND (a.failures_count_from >= r.created_at
+                        OR a.failures_count_from >= (SELECT min(created_at) FROM earlier)
+                          AND (SELECT true FROM earlier e WHERE (SELECT t.started_at IS NOT NULL OR t.status = 'succeeded'
+                            FROM rollout_targets t WHERE t.rollout_id = e.id AND t.agent_id = a.id) LIMIT 1) IS NULL)
+                      AND (SELECT true FROM rollout_targets t WHERE t.rollout_id = r.id AND t.agent_id = a.id) IS NULL
+                      AND (SELECT true FROM rollout_targets t WHERE t.agent_id = a.id AND t.status IN ('rolled_back', 'failed')
+                        AND t.from_ref = a.desired_config_hash LIMIT 1) IS NULL
+                    """;
 
     private static final String ANY_MEMBER = "SELECT id FROM agents WHERE fleet_name = ? LIMIT 1";
 
@@ -304,6 +323,17 @@ public final class RevisionStorePg implements RevisionStore {
     @Override
     public List<AgentId> members(String fleet) {
         return agents(MEMBERS, fleet);
+    }
+
+    @Override
+    public Map<AgentId, Boolean> changedOutside(UUID rollout) {
+        return database
+                .list(
+                        CHANGED_OUTSIDE,
+                        parameters -> parameters.uuid(rollout),
+                        row -> Map.entry(new AgentId(row.uuid("id")), row.bool("succeeded")))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     @Override

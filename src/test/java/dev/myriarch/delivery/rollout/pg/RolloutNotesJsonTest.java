@@ -9,6 +9,7 @@ import dev.myriarch.delivery.rollout.OperatorOverride;
 import dev.myriarch.delivery.rollout.PauseNotes;
 import dev.myriarch.delivery.rollout.PlanNotes;
 import dev.myriarch.delivery.rollout.ProgressNotes;
+import dev.myriarch.delivery.rollout.RollbackNotes;
 import dev.myriarch.delivery.rollout.RolloutAuthors;
 import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutId;
@@ -58,6 +59,8 @@ class RolloutNotesJsonTest {
              "freezeOverride": {"by": "user:5", "at": "2027-01-02T03:04:05Z", "reason": ""},
              "backlogOverride": {"by": "user:6", "at": "2027-01-02T03:04:05Z", "reason": ""},
              "volumeDropAccepted": {"by": "user:7", "at": "2027-01-02T03:04:05Z", "reason": ""},
+             "rollback": {"allowUnmasked": false, "compared": true,
+               "masked": {"count": 5, "examples": ["a"]}, "unmasked": {"count": 1, "examples": ["b"]}},
              "checkNotified": "3 2027-01-02T03:04:05Z", "backlogNotifiedWave": 0,
              "acknowledgedUnhealthyBefore": 4, "earlierCompletions": ["2027-01-02T03:04:05Z"]}
             """
@@ -137,6 +140,12 @@ class RolloutNotesJsonTest {
                                 .withNotifiedCheck(new ProgressNotes.CheckAttempt(3, AT))
                                 .withNotifiedBacklog(0)
                                 .withAcknowledgedUnhealthy(4)
+                                .with(
+                                        new RollbackNotes(
+                                                false,
+                                                true,
+                                                new RollbackNotes.Hosts(5, List.of("a")),
+                                                new RollbackNotes.Hosts(1, List.of("b"))))
                                 .withEarlierCompletions(List.of(AT)));
         assertThat(read(HELD).authors().areAllKnown()).isFalse();
         assertThat(read(HELD).pause().rejections()).containsExactly("no such receiver");

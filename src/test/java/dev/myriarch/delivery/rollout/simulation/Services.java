@@ -5,6 +5,8 @@ import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
 import dev.myriarch.delivery.rollout.controller.Canaries;
 import dev.myriarch.delivery.rollout.controller.RequestedRollouts;
+import dev.myriarch.delivery.rollout.controller.RollbackGuard;
+import dev.myriarch.delivery.rollout.controller.RollbackTargets;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
@@ -58,9 +60,10 @@ record Services(
                 new Canaries(views, PartialStore.of(FlowStore.class, stores), stores::config);
         DirectBus bus = new DirectBus();
         var _ = bus.subscribe("leader", _ -> world.stir());
+        var snapshot = new ActiveSnapshot(PartialStore.of(GitopsStore.class, stores), "");
         RolloutRunner runner =
                 new RolloutRunner(
-                        new ActiveSnapshot(PartialStore.of(GitopsStore.class, stores), ""),
+                        snapshot,
                         new RolloutRunner.Stores(
                                 views,
                                 stores,
@@ -77,7 +80,16 @@ record Services(
                                 (_, _, _) -> List.of(),
                                 canaries,
                                 (_, _) -> false,
-                                (_, _) -> List.of()),
+                                new RollbackGuard(
+                                        snapshot,
+                                        new RollbackTargets(
+                                                new FleetRenderer(agents, revisions),
+                                                revisions,
+                                                rollouts,
+                                                new HeldChanges(agents, revisions, stores::config),
+                                                new MaskingComparer(stores::config)),
+                                        views,
+                                        _ -> {})),
                         bus,
                         world::now,
                         world::surroundings,

@@ -278,6 +278,11 @@ final class SimulatedRevisions implements RevisionStore {
     }
 
     @Override
+    public Map<AgentId, Boolean> changedOutside(UUID rollout) {
+        throw new UnsupportedOperationException("a simulated rollback has only its targets");
+    }
+
+    @Override
     public List<AgentId> offeredOutside(UUID rollout) {
         throw new UnsupportedOperationException("a simulated rollback has only its targets");
     }
