@@ -2,7 +2,6 @@ package dev.myriarch.myrctl.fix;
 
 import dev.myriarch.delivery.edit.yaml.Documents;
 import dev.myriarch.delivery.edit.yaml.Documents.Document;
-import dev.myriarch.delivery.edit.yaml.SourceFile;
 import dev.myriarch.delivery.edit.yaml.YamlLocation;
 import dev.myriarch.delivery.edit.yaml.YamlSite;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
@@ -12,7 +11,6 @@ import dev.myriarch.lib.yaml.YamlNode;
 import dev.myriarch.lib.yaml.YamlNode.MappingNode;
 import dev.myriarch.lib.yaml.YamlNode.ScalarNode;
 import dev.myriarch.lib.yaml.YamlNode.SequenceNode;
-import dev.myriarch.myrctl.fix.ComponentRenaming.StoredQueue;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -42,19 +40,10 @@ final class ComponentMentions {
     private final Set<StoredQueue> storedQueues = new LinkedHashSet<>();
 
     /**
-     * @param blueprint whose configuration the text is part of
-     * @param template false in parameter values, which are not evaluated
-     */
-    record Scope(String blueprint, SourceFile file, boolean template) {
-        YamlSite site(YamlNode node) {
-            return new YamlSite(file.path(), node.position());
-        }
-    }
-
-    /**
      * @param offset of the ID in the scalar
      */
-    record Mention(Scope scope, ScalarNode scalar, int offset, ComponentKind kind, String id) {
+    record Mention(
+            MentionScope scope, ScalarNode scalar, int offset, ComponentKind kind, String id) {
         YamlSite site() {
             return scope.site(scalar);
         }
@@ -108,7 +97,7 @@ final class ComponentMentions {
     }
 
     private void addBlueprint(String name, Document document) {
-        Scope scope = new Scope(name, document.file(), true);
+        MentionScope scope = new MentionScope(name, document.file(), true);
         for (String[] keys : List.of(new String[] {"spec"}, new String[] {"spec", "fragments"})) {
             document.all(keys).forEach(layer -> addLayer(scope, layer));
         }
@@ -123,7 +112,7 @@ final class ComponentMentions {
      * Collects a step's mentions. A source without a slash is skipped: it may not be an ID, and it
      * matches both names of a renamed receiver anyway.
      */
-    private void addStep(Scope scope, YamlLocation step) {
+    private void addStep(MentionScope scope, YamlLocation step) {
         addAll(scope, Documents.all(step.node(), "processor"), ComponentKind.PROCESSOR);
         addAll(scope, Documents.all(step.node(), "before"), ComponentKind.PROCESSOR);
         addAll(
@@ -137,7 +126,7 @@ final class ComponentMentions {
     }
 
     private void addTest(String blueprint, PipelineTestFiles test) {
-        Scope scope = new Scope(blueprint, test.file(), false);
+        MentionScope scope = new MentionScope(blueprint, test.file(), false);
         for (YamlNode input : Documents.all(test.root(), "input")) {
             addAll(scope, Documents.all(input, "receiver"), ComponentKind.RECEIVER);
         }
@@ -146,7 +135,7 @@ final class ComponentMentions {
         test.golden()
                 .ifPresent(golden ->
                         addAll(
-                                new Scope(blueprint, golden.file(), false),
+                                new MentionScope(blueprint, golden.file(), false),
                                 keys(Documents.entries(golden.root())),
                                 ComponentKind.EXPORTER));
     }
@@ -155,7 +144,7 @@ final class ComponentMentions {
         return entries.stream().<YamlNode>map(YamlNode.Entry::key).toList();
     }
 
-    private void addAll(Scope scope, List<YamlNode> ids, ComponentKind kind) {
+    private void addAll(MentionScope scope, List<YamlNode> ids, ComponentKind kind) {
         for (YamlNode node : ids) {
             if (node instanceof ScalarNode id) {
                 mentions.add(new Mention(scope, id, 0, kind, id.text()));
@@ -163,7 +152,7 @@ final class ComponentMentions {
         }
     }
 
-    private void addLayer(Scope scope, YamlNode layer) {
+    private void addLayer(MentionScope scope, YamlNode layer) {
         Documents.at(layer, "config").ifPresent(config -> walk(scope, config, List.of()));
         Documents.all(layer, "when").forEach(when -> addOtherUse(scope, when));
         Documents.all(layer, "remove").forEach(path -> addPath(scope, path));
@@ -176,7 +165,7 @@ final class ComponentMentions {
         }
     }
 
-    private void addPath(Scope scope, YamlNode node) {
+    private void addPath(MentionScope scope, YamlNode node) {
         if (node instanceof ScalarNode scalar) {
             List<String> keys = List.of(scalar.text().split("::", -1));
             if (keys.size() > 1) {
@@ -189,7 +178,7 @@ final class ComponentMentions {
         }
     }
 
-    private void walk(Scope scope, YamlNode node, List<String> path) {
+    private void walk(MentionScope scope, YamlNode node, List<String> path) {
         switch (node) {
             case SequenceNode list -> list.elements().forEach(each -> walk(scope, each, path));
             case MappingNode map -> {
@@ -205,7 +194,7 @@ final class ComponentMentions {
         }
     }
 
-    private void addValue(Scope scope, ScalarNode scalar, List<String> path) {
+    private void addValue(MentionScope scope, ScalarNode scalar, List<String> path) {
         List<ComponentKind> kinds = ComponentPlaces.below(path);
         Optional<String> parameter = onlyParameter(scope, scalar, kinds);
         if (parameter.isPresent()) {
@@ -228,7 +217,7 @@ final class ComponentMentions {
         addId(scope, scalar, kinds);
     }
 
-    private void addId(Scope scope, ScalarNode scalar, List<ComponentKind> kinds) {
+    private void addId(MentionScope scope, ScalarNode scalar, List<ComponentKind> kinds) {
         String text = scalar.text();
         if (kinds.isEmpty()) {
             addOtherUse(scope, scalar);
@@ -248,7 +237,7 @@ final class ComponentMentions {
         }
     }
 
-    private void addParameterIds(Scope scope, String name, List<ComponentKind> kinds) {
+    private void addParameterIds(MentionScope scope, String name, List<ComponentKind> kinds) {
         for (ParameterSources.Written value : parameters.of(scope.blueprint(), name)) {
             scalars(value.node()).forEach(id -> addId(value.scope(), id, kinds));
         }
@@ -256,7 +245,7 @@ final class ComponentMentions {
 
     /** The parameter that a template consists of, unless agents give its value. */
     private Optional<String> onlyParameter(
-            Scope scope, ScalarNode scalar, List<ComponentKind> kinds) {
+            MentionScope scope, ScalarNode scalar, List<ComponentKind> kinds) {
         Matcher only = ONLY_PARAMETER.matcher(scalar.text());
         return scope.template()
                         && only.matches()
@@ -267,7 +256,7 @@ final class ComponentMentions {
     }
 
     /** A template or a reference yields the type. Any word that goes into it may be one. */
-    private void addComputed(Scope scope, ScalarNode scalar, List<ComponentKind> kinds) {
+    private void addComputed(MentionScope scope, ScalarNode scalar, List<ComponentKind> kinds) {
         String text = scalar.text();
         String reason = "%s computes the name of a component".formatted(scope.site(scalar));
         boolean fromHost =
@@ -288,7 +277,7 @@ final class ComponentMentions {
     }
 
     private void block(
-            Scope scope, List<ComponentKind> kinds, Optional<String> type, String reason) {
+            MentionScope scope, List<ComponentKind> kinds, Optional<String> type, String reason) {
         for (ComponentKind kind : kinds) {
             if (type.isEmpty() || ComponentAliases.byOldName(kind, type.get()).isPresent()) {
                 obstacles.add(new Obstacle(scope.blueprint(), kind, type, reason));
@@ -296,7 +285,7 @@ final class ComponentMentions {
         }
     }
 
-    private void addOtherUse(Scope scope, YamlNode node) {
+    private void addOtherUse(MentionScope scope, YamlNode node) {
         scalars(node)
                 .forEach(scalar -> {
                     otherUses.add(scope.site(scalar));
@@ -306,7 +295,7 @@ final class ComponentMentions {
     }
 
     /** The values of the parameters that a template reads. */
-    private Stream<ParameterSources.Written> values(Scope scope, String text) {
+    private Stream<ParameterSources.Written> values(MentionScope scope, String text) {
         return scope.template()
                 ? names(text).flatMap(name -> parameters.of(scope.blueprint(), name).stream())
                 : Stream.empty();

@@ -31,25 +31,8 @@ public final class ComponentRenaming {
     private final Snapshot snapshot;
     private final BlueprintTree tree;
     private final ComponentMentions found;
-    private final Map<Rename, List<Mention>> renames = new LinkedHashMap<>();
-    private final Map<Rename, String> refused = new LinkedHashMap<>();
-
-    /**
-     * @param blueprint the topmost one; the rename also applies to those that extend it
-     */
-    public record Rename(String blueprint, Alias alias, String id) {
-        public String newId() {
-            return alias.rename(id);
-        }
-
-        /** Such as {@code exporter otlp/eu in blueprint base}. */
-        public String subject() {
-            return "%s %s in blueprint %s".formatted(alias.kind().singular(), id, blueprint);
-        }
-    }
-
-    /** A blueprint gives an exporter a persistent queue, for all of its agents or for some. */
-    public record StoredQueue(String blueprint, String exporter) {}
+    private final Map<ComponentRename, List<Mention>> renames = new LinkedHashMap<>();
+    private final Map<ComponentRename, String> refused = new LinkedHashMap<>();
 
     /**
      * @param files only those that change
@@ -58,8 +41,8 @@ public final class ComponentRenaming {
      */
     public record Result(
             List<RepositoryFile> files,
-            List<Rename> done,
-            Map<Rename, String> refused,
+            List<ComponentRename> done,
+            Map<ComponentRename, String> refused,
             List<StoredQueue> abandoned,
             List<RemainingMentions.Found> remaining) {}
 
@@ -86,7 +69,7 @@ public final class ComponentRenaming {
                         .ifPresent(reason -> renaming.refused.put(rename, reason)));
         renaming.refuseSharedScalars();
         renaming.renames.keySet().removeAll(renaming.refused.keySet());
-        List<Rename> done = List.copyOf(renaming.renames.keySet());
+        List<ComponentRename> done = List.copyOf(renaming.renames.keySet());
         Set<YamlSite> references =
                 renaming.found.mentions().stream().map(Mention::site).collect(Collectors.toSet());
         return new Result(
@@ -122,14 +105,15 @@ public final class ComponentRenaming {
                                 .findFirst()
                                 .orElseThrow();
                 renames.computeIfAbsent(
-                                new Rename(top, alias.get(), mention.id()), _ -> new ArrayList<>())
+                                new ComponentRename(top, alias.get(), mention.id()),
+                                _ -> new ArrayList<>())
                         .add(mention);
             }
         }
     }
 
     private Optional<String> objection(
-            Rename rename, List<Mention> mentions, FleetCollectors collectors) {
+            ComponentRename rename, List<Mention> mentions, FleetCollectors collectors) {
         return collectors
                 .objection(snapshot, rename.blueprint(), rename.alias())
                 .or(() -> collision(rename))
@@ -137,7 +121,7 @@ public final class ComponentRenaming {
                 .or(() -> mentions.stream().flatMap(each -> uneditable(each).stream()).findFirst());
     }
 
-    private Optional<String> collision(Rename rename) {
+    private Optional<String> collision(ComponentRename rename) {
         String newId = rename.newId();
         return found.mentions().stream()
                 .filter(each -> each.id().equals(newId) && each.kind() == rename.alias().kind())
@@ -148,7 +132,7 @@ public final class ComponentRenaming {
                 .findFirst();
     }
 
-    private Optional<String> obstacle(Rename rename) {
+    private Optional<String> obstacle(ComponentRename rename) {
         ComponentKind kind = rename.alias().kind();
         return found.obstacles().stream()
                 .filter(each ->
@@ -178,7 +162,7 @@ public final class ComponentRenaming {
 
     /** A scalar changes only if all its uses change alike. Each refusal can cause another. */
     private void refuseSharedScalars() {
-        Map<Mention, Rename> owners = new HashMap<>();
+        Map<Mention, ComponentRename> owners = new HashMap<>();
         renames.forEach((rename, mentions) -> mentions.forEach(each -> owners.put(each, rename)));
         Collection<List<Mention>> scalars =
                 found.mentions().stream()
@@ -190,11 +174,11 @@ public final class ComponentRenaming {
         while (known < refused.size()) {
             known = refused.size();
             for (List<Mention> uses : scalars) {
-                List<Rename> wanted =
+                List<ComponentRename> wanted =
                         uses.stream().filter(owners::containsKey).map(owners::get).toList();
                 if (wanted.size() < uses.size()
                         || wanted.stream().anyMatch(refused::containsKey)
-                        || wanted.stream().map(Rename::newId).distinct().count() > 1) {
+                        || wanted.stream().map(ComponentRename::newId).distinct().count() > 1) {
                     wanted.forEach(
                             each -> refused.putIfAbsent(each, shared(uses.getFirst().site())));
                 }

@@ -8,7 +8,6 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Inventory;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.yaml.YamlNode;
-import dev.myriarch.myrctl.fix.ComponentMentions.Scope;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +25,7 @@ final class ParameterSources {
      */
     private record Source(Optional<String> blueprint, SourceFile file, YamlNode node) {}
 
-    record Written(Scope scope, YamlNode node) {}
+    record Written(MentionScope scope, YamlNode node) {}
 
     ParameterSources(
             Snapshot snapshot,
@@ -57,7 +56,8 @@ final class ParameterSources {
     List<Written> of(String blueprint, String parameter) {
         return values.getOrDefault(parameter, List.of()).stream()
                 .filter(each -> tree.areRelated(blueprint, each.blueprint().orElse(blueprint)))
-                .map(each -> new Written(new Scope(blueprint, each.file(), false), each.node()))
+                .map(each ->
+                        new Written(new MentionScope(blueprint, each.file(), false), each.node()))
                 .toList();
     }
 

@@ -9,7 +9,6 @@ import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.yaml.YamlNode.ScalarNode;
-import dev.myriarch.myrctl.fix.ComponentRenaming.Rename;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -53,9 +52,9 @@ public final class RemainingMentions {
     static List<Found> ofRenames(
             Snapshot snapshot,
             Documents documents,
-            List<Rename> renames,
+            List<ComponentRename> renames,
             Set<YamlSite> references) {
-        Map<String, List<Rename>> byType =
+        Map<String, List<ComponentRename>> byType =
                 renames.stream().collect(Collectors.groupingBy(each -> each.alias().oldName()));
         return search(
                 snapshot,
@@ -97,7 +96,8 @@ public final class RemainingMentions {
                 .toList();
     }
 
-    private static Stream<Found> inText(YamlLocation text, Map<String, List<Rename>> byType) {
+    private static Stream<Found> inText(
+            YamlLocation text, Map<String, List<ComponentRename>> byType) {
         if (OTHER_NAMES.contains(text.entry().step()) && !text.path().contains("config")) {
             return Stream.empty();
         }
@@ -120,7 +120,7 @@ public final class RemainingMentions {
     }
 
     /** The start of an ID counts, because a regular expression can continue it. */
-    private static boolean mayMean(String written, Rename rename, YamlLocation text) {
+    private static boolean mayMean(String written, ComponentRename rename, YamlLocation text) {
         return (rename.id().startsWith(written) || rename.id().contains("[["))
                 && (!written.equals(AMBIGUOUS) || isAbout(rename.alias().kind(), text));
     }

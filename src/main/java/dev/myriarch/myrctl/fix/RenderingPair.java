@@ -12,7 +12,6 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ContentBranch;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
-import dev.myriarch.myrctl.fix.ComponentRenaming.Rename;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +116,7 @@ public record RenderingPair(String fleet, String subject, Rendered before, Rende
     }
 
     /** Whether the configurations are equal except for keys and texts that have a new name. */
-    public boolean differsOnlyBy(List<Rename> renames) {
+    public boolean differsOnlyBy(List<ComponentRename> renames) {
         return after instanceof Rendered rendered && same(value(before), value(rendered), renames);
     }
 
@@ -133,7 +132,7 @@ public record RenderingPair(String fleet, String subject, Rendered before, Rende
                 YamlReader.read(rendered.body(), YamlLimits.defaults()).getFirst().toValue());
     }
 
-    private static boolean same(Value old, Value next, List<Rename> renames) {
+    private static boolean same(Value old, Value next, List<ComponentRename> renames) {
         return switch (old) {
             case Value.Mapping(var entries) ->
                     next instanceof Value.Mapping(var others)
@@ -160,11 +159,11 @@ public record RenderingPair(String fleet, String subject, Rendered before, Rende
         };
     }
 
-    private static List<String> spellings(String text, List<Rename> renames) {
+    private static List<String> spellings(String text, List<ComponentRename> renames) {
         List<String> spellings = new ArrayList<>(List.of(text));
         String type = ComponentMentions.type(text);
         renames.stream()
-                .map(Rename::alias)
+                .map(ComponentRename::alias)
                 .filter(alias -> alias.oldName().equals(type))
                 .distinct()
                 .forEach(alias -> spellings.add(alias.rename(text)));
