@@ -649,6 +649,7 @@ final class PackageTable {
                                 "audit: follows the chain through an export",
                                 "evidence: opens signed statements",
                                 "blueprint.entry, catalogue: the entries that add writes",
+                                "blueprint.expansion: fix expands references with the texts of their copies",
                                 "edit, edit.blueprint, edit.draft, edit.yaml: changes the files of a repository",
                                 "base: values",
                                 "domain: attribute views, and why a Bridge is locked",

@@ -4,8 +4,10 @@ import dev.myriarch.delivery.edit.yaml.Documents;
 import dev.myriarch.delivery.edit.yaml.YamlEditor;
 import dev.myriarch.delivery.edit.yaml.YamlLocation;
 import dev.myriarch.delivery.edit.yaml.YamlSite;
+import dev.myriarch.fleet.blueprint.Reference;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
+import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.names.ExportNames;
@@ -77,7 +79,10 @@ public final class BatchMigration {
         BlueprintTree tree = new BlueprintTree(snapshot);
         Documents documents = new Documents(files);
         BatchMigration migration = new BatchMigration(blueprint, tree, documents);
-        migration.batchInExporters(migration.removeFromPipelines(migration.removeDefinitions()));
+        Map<String, BatchSettings> byPipeline =
+                migration.removeFromPipelines(migration.removeDefinitions());
+        migration.requireNoDestinationIn(byPipeline.keySet());
+        migration.batchInExporters(byPipeline);
         for (Mention each :
                 batches(ComponentMentions.in(snapshot, tree, documents, tests)).toList()) {
             if (tree.areRelated(blueprint, each.scope().blueprint())
@@ -141,6 +146,23 @@ public final class BatchMigration {
                     }
                 });
         return byPipeline;
+    }
+
+    private void requireNoDestinationIn(Set<String> pipelines) {
+        for (BlueprintObject object : tree.objects()) {
+            for (Reference each : object.blueprint().references()) {
+                if (each.role() == Reference.Role.DESTINATION
+                        && tree.areRelated(blueprint, object.name())
+                        && each.pipelines().stream().anyMatch(pipelines::contains)) {
+                    throw new BatchRefusal(
+                            "%s:%d: the catalogue decides how the destination %s batches"
+                                    .formatted(
+                                            each.origin().file(),
+                                            each.origin().line(),
+                                            each.name()));
+                }
+            }
+        }
     }
 
     private void batchInExporters(Map<String, BatchSettings> byPipeline) {

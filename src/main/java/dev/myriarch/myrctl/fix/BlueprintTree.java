@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.fix;
 import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,21 @@ final class BlueprintTree {
 
     List<BlueprintObject> objects() {
         return objects;
+    }
+
+    List<BlueprintObject> parentsFirst() {
+        return objects.stream()
+                .sorted(Comparator.comparingInt(each -> chain(each.name()).size()))
+                .toList();
+    }
+
+    /** Those that extend the blueprint, directly or not, as they are written. */
+    List<Blueprint> children(String blueprint) {
+        return objects.stream()
+                .filter(each ->
+                        !each.name().equals(blueprint) && chain(each.name()).contains(blueprint))
+                .map(BlueprintObject::blueprint)
+                .toList();
     }
 
     /** From the root to the blueprint itself. */

@@ -10,7 +10,6 @@ import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.FlowYaml;
-import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
@@ -23,7 +22,6 @@ import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.lib.yaml.format.FormatException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -38,66 +36,53 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Replaces the unedited fragments of a released catalogue entry with those of the current entry.
- * Declared parameters stay as they are, so their values do, and stored data stays in its directory.
- * Confined to one fragment.
+ * Replaces the unedited fragments of a step that release 0.7.0 pasted with those of the current
+ * entry. Declared parameters stay as they are, so their values do. Confined to one fragment.
  */
 public final class CatalogueUpdate {
     private final Snapshot snapshot;
     private final FragmentGroup group;
-    private final ReleasedEntry released;
-    private final FragmentLines lines;
+    private final ProvenanceComment comment;
+    private final CatalogueEntry released;
     private final CatalogueEntry entry;
 
     public sealed interface Outcome {
-        /** The fragment is current, or not from the catalogue. */
+        /** The fragment is current, or no step from the catalogue. */
         record Nothing() implements Outcome {}
 
         record Kept(String reason) implements Outcome {}
 
         /**
          * @param notes what the user should check
-         * @param warning how the update can lose data
          */
-        record Updated(
-                RepositoryFile file, String entry, List<String> notes, Optional<String> warning)
-                implements Outcome {}
+        record Updated(RepositoryFile file, String entry, List<String> notes) implements Outcome {}
     }
 
     /** A fragment whose name {@code myrctl add} could have given. */
-    public record Candidate(String blueprint, InstanceName name) {
+    public record Candidate(String blueprint, String name) {
         public String subject() {
-            return "fragment %s in blueprint %s".formatted(name.text(), blueprint);
+            return "fragment %s in blueprint %s".formatted(name, blueprint);
         }
     }
 
     private CatalogueUpdate(
             Snapshot snapshot,
             FragmentGroup group,
-            ReleasedEntry released,
-            FragmentLines lines,
+            ProvenanceComment comment,
+            CatalogueEntry released,
             CatalogueEntry entry) {
         this.snapshot = snapshot;
         this.group = group;
+        this.comment = comment;
         this.released = released;
-        this.lines = lines;
         this.entry = entry;
     }
 
-    /** Destinations first, because the advice for a source depends on their queues. */
     public static List<Candidate> candidates(Snapshot snapshot) {
         BlueprintTree tree = new BlueprintTree(snapshot);
-        return tree.objects().stream()
-                .flatMap(each ->
-                        FragmentGroup.names(each).stream()
-                                .map(name -> FragmentGroup.of(tree, each.name(), name)))
-                .sorted(
-                        Comparator.comparing((FragmentGroup each) ->
-                                        each.main().at("config").at("exporters")
-                                                instanceof Value.Null)
-                                .thenComparingInt(
-                                        each -> tree.chain(each.blueprint().name()).size()))
-                .map(each -> new Candidate(each.blueprint().name(), each.name()))
+        return tree.parentsFirst().stream()
+                .flatMap(each -> FragmentGroup.in(tree, each).stream())
+                .map(each -> new Candidate(each.blueprint().name(), each.name().text()))
                 .toList();
     }
 
@@ -117,127 +102,65 @@ public final class CatalogueUpdate {
             Collection<RepositoryFile> files,
             Candidate candidate,
             Function<String, CatalogueEntry> catalogue) {
+        BlueprintTree tree = new BlueprintTree(snapshot);
         FragmentGroup group =
-                FragmentGroup.of(
-                        new BlueprintTree(snapshot), candidate.blueprint(), candidate.name());
-        List<ReleasedEntry> entries = ReleasedEntry.all(group.name());
+                tree.objects().stream()
+                        .filter(each -> each.name().equals(candidate.blueprint()))
+                        .map(each -> FragmentGroup.of(tree, each, candidate.name()))
+                        .findFirst()
+                        .orElseThrow();
+        var documents = new Documents(files);
+        Optional<ProvenanceComment> comment = group.provenance(documents);
+        Optional<CatalogueEntry> released =
+                ReleasedCatalogue.bundled()
+                        .entryOf(group, comment)
+                        .filter(each -> each.category() == CatalogueEntry.Category.PROCESSING);
+        if (released.isEmpty()) {
+            return new Outcome.Nothing();
+        }
+        CatalogueEntry entry = catalogue.apply(released.get().name());
         try {
-            FragmentLines lines =
-                    new FragmentLines(
-                            new Documents(files).of(group.blueprint().meta()),
-                            group.from(),
-                            group.to());
-            // Releases can write different statements below the same comments.
-            List<Outcome> others = new ArrayList<>();
-            for (ReleasedEntry each : possibleEntries(entries, group, lines)) {
-                CatalogueEntry entry = catalogue.apply(each.entryName());
-                Outcome outcome = new CatalogueUpdate(snapshot, group, each, lines, entry).plan();
-                if (outcome instanceof Outcome.Updated) {
-                    return outcome;
-                }
-                others.add(outcome);
-            }
-            return others.isEmpty() ? new Outcome.Nothing() : others.getFirst();
+            return new CatalogueUpdate(
+                            snapshot, group, comment.orElseThrow(), released.get(), entry)
+                    .plan(group.lines(documents));
         } catch (FormatException | MyriarchException e) {
-            return entries.stream().anyMatch(each -> each.wrote(group.fragments()))
-                    ? new Outcome.Kept(String.valueOf(e.getMessage()))
-                    : new Outcome.Nothing();
+            return new Outcome.Kept(String.valueOf(e.getMessage()));
         }
     }
 
-    /**
-     * The best match first. The comment decides, because entries can share their main
-     * configuration, as loki and otlp-http do.
-     */
-    private static List<ReleasedEntry> possibleEntries(
-            List<ReleasedEntry> entries, FragmentGroup group, FragmentLines lines) {
-        Comparator<ReleasedEntry> byMatch =
-                Comparator.comparing((ReleasedEntry each) -> each.wrote(group.fragments()))
-                        .thenComparingLong(each ->
-                                lines.commentsAbove().stream().filter(each::wroteComment).count());
-        List<ReleasedEntry> named =
-                entries.stream()
-                        .filter(each -> provenance(each, lines).isPresent())
-                        .sorted(byMatch.reversed())
-                        .toList();
-        return named.isEmpty()
-                ? entries.stream().filter(each -> each.wrote(group.fragments())).limit(1).toList()
-                : named;
-    }
-
-    private static Optional<ProvenanceComment> provenance(
-            ReleasedEntry released, FragmentLines lines) {
-        return lines.commentsAbove().stream()
-                .flatMap(each -> released.provenance(each).stream())
-                .findFirst();
-    }
-
-    private Outcome plan() {
+    private Outcome plan(FragmentLines lines) {
         Addition addition = add(entry, false);
         String text = withSamePosition(withSameIds(addition.fragments()));
         List<Value> current = list(text);
-        Optional<String> planned =
-                released.forPlanning(entry)
-                        .map(each -> withSamePosition(withSameIds(add(each, false).fragments())));
-        Set<String> plannedLines =
-                planned.orElse("").lines().map(String::strip).collect(Collectors.toSet());
-        boolean unedited =
-                (planned.map(CatalogueUpdate::list).equals(Optional.of(group.fragments()))
-                                || hasReleasedText(current))
-                        && group.isConsecutive()
-                        && released.parameters().stream().allMatch(this::isDeclared)
-                        && !lines.hasOtherComments(comment ->
-                                released.wroteComment(comment)
-                                        || plannedLines.contains("# " + comment));
-        if (current.equals(group.fragments())
-                || (!unedited
-                        && current.getFirst().at("config").equals(group.main().at("config")))) {
+        if (current.equals(group.fragments())) {
             return new Outcome.Nothing();
         }
-        if (!unedited) {
-            return new Outcome.Kept(
-                    "it was edited; \"myrctl add %s\" with --dry-run and another --name prints the current entry"
-                            .formatted(entry.name()));
-        }
-        if (entry.configuration().metricProcessors().isPresent()
-                && named(current, "export").isEmpty()) {
-            return new Outcome.Kept(
-                    "the current entry needs a connector, and a child blueprint replaces the pipeline's exporters");
+        String pasted = withSamePosition(withSameIds(add(released, false).fragments()));
+        Set<String> pastedLines = pasted.lines().map(String::strip).collect(Collectors.toSet());
+        Predicate<String> isGenerated =
+                ReleasedCatalogue.bundled()
+                        .comments(released, group.name())
+                        .or(each -> pastedLines.contains("# " + each));
+        boolean isUnedited =
+                list(pasted).equals(group.fragments())
+                        && group.isConsecutive()
+                        && group.declares(released)
+                        && !lines.hasOtherComments(isGenerated);
+        if (!isUnedited) {
+            return current.getFirst().at("config").equals(group.main().at("config"))
+                    ? new Outcome.Nothing()
+                    : new Outcome.Kept(FragmentGroup.unrecognized("step"));
         }
         return group.overridden(current)
                 .<Outcome>map(Outcome.Kept::new)
-                .orElseGet(() -> replace(addition, text));
+                .orElseGet(() -> replace(lines, isGenerated, addition, text));
     }
 
-    private boolean hasReleasedText(List<Value> current) {
-        return released.wrote(group.fragments())
-                && hasSharedConditionsOf(current)
-                && group.joinsPipelinesAs(current);
-    }
-
-    /** Two releases can write the same fragments below different comments. */
-    private boolean isGenerated(String comment) {
-        return ReleasedEntry.all(group.name()).stream()
-                .anyMatch(each ->
-                        each.entryName().equals(released.entryName())
-                                && each.wroteComment(comment));
-    }
-
-    private boolean hasSharedConditionsOf(List<Value> current) {
-        Function<Value, List<Value>> condition =
-                each -> List.of(each.at("name"), each.at("when"), each.at("lists"));
-        return group.fragments().stream()
-                .filter(each -> released.isShared(each, group.main()))
-                .map(condition)
-                .allMatch(current.stream().map(condition).toList()::contains);
-    }
-
-    private Optional<Value> named(List<Value> fragments, String suffix) {
-        Value name = Value.of(group.name().text() + "." + suffix);
-        return fragments.stream().filter(each -> each.at("name").equals(name)).findFirst();
-    }
-
-    private Outcome replace(Addition addition, String fragments) {
+    private Outcome replace(
+            FragmentLines lines,
+            Predicate<String> isGenerated,
+            Addition addition,
+            String fragments) {
         String parameters =
                 Stream.of(addition.parameters().split("(?m)(?=^- name: )"))
                         .filter(each ->
@@ -245,7 +168,7 @@ public final class CatalogueUpdate {
                                         .isEmpty())
                         .collect(Collectors.joining());
         try {
-            RepositoryFile file = lines.replace(this::isGenerated, fragments, parameters);
+            RepositoryFile file = lines.replace(isGenerated, fragments, parameters);
             YamlReader.read(file.content(), YamlLimits.defaults());
             List<String> notes = new ArrayList<>();
             for (Value added : parameters.isEmpty() ? List.<Value>of() : list(parameters)) {
@@ -256,94 +179,20 @@ public final class CatalogueUpdate {
                                         ParameterValues.text(added.at("default")),
                                         Documents.text(added.at("description"))));
             }
-            if (entry.name().equals(RemoveSecretsUpdate.ENTRY)) {
-                // RemoveSecretsUpdate reports what becomes of the earlier defaults.
-                notes.add(RemoveSecretsUpdate.CPU_NOTE);
-            } else {
-                entry.parameters().forEach(each -> changedDefault(each).ifPresent(notes::add));
-            }
-            hostName(list(fragments)).ifPresent(notes::add);
-            seriesLabels(list(fragments)).ifPresent(notes::add);
             entry.description().needs().stream()
-                    .map(group.name()::expand)
-                    .filter(need -> !released.wroteComment("Needs: " + need))
-                    .forEach(need -> notes.add(group.name().text() + " needs: " + need));
+                    .filter(need -> !released.description().needs().contains(need))
+                    .forEach(need ->
+                            notes.add(
+                                    group.name().text() + " needs: " + group.name().expand(need)));
             // The notes describe the position that myrctl add would choose; omit them for any
             // other.
             if (withSamePosition(addition.fragments()).equals(addition.fragments())) {
                 notes.addAll(notes(addition));
             }
-            return new Outcome.Updated(file, entry.name(), notes, narrowedLabels());
+            return new Outcome.Updated(file, entry.name(), notes);
         } catch (YamlException e) {
             return new Outcome.Kept("another part of the file uses one of its YAML anchors");
         }
-    }
-
-    /** For {@code myrctl add} the source is new, so it has no note about this. */
-    private Optional<String> hostName(List<Value> current) {
-        String fragment = group.name().text() + ".host";
-        return named(current, "host").isPresent() && named(group.fragments(), "host").isEmpty()
-                ? Optional.of(
-                        "the fragment %s adds host.name to the data of %s, so the backend may start new series or streams"
-                                .formatted(fragment, group.name().text()))
-                : Optional.empty();
-    }
-
-    private Optional<String> seriesLabels(List<Value> current) {
-        Predicate<Value> hasProcessor =
-                each -> !(each.at("config").at("processors") instanceof Value.Null);
-        return hasProcessor.test(current.getFirst()) && !hasProcessor.test(group.main())
-                ? Optional.of(
-                        "the data points of %s now carry the names that identify their series, so the backend may start new series"
-                                .formatted(group.name().text()))
-                : Optional.empty();
-    }
-
-    /** The repository does not show which resource attributes the senders set. */
-    private Optional<String> narrowedLabels() {
-        String setting = "resource_to_telemetry_conversion";
-        return group.main().at("config").at("exporters").entriesOrEmpty().entrySet().stream()
-                .filter(exporter -> exporter.getValue().entriesOrEmpty().containsKey(setting))
-                .map(exporter ->
-                        ("only the resource attributes in %s become labels, no longer all. Series that differ only in another one merge and lose samples, and queries for its label find nothing."
-                                        + " Before you commit, list those that you need, or keep all with \"%s: {enabled: true}\" in the exporter %s")
-                                .formatted(
-                                        group.name().parameter("labels"),
-                                        setting,
-                                        exporter.getKey()))
-                .findFirst();
-    }
-
-    /**
-     * A note if the parameter still has an earlier release's default. None if the new default is
-     * empty: that means the shared directory, and stored data must not move there.
-     */
-    private Optional<String> changedDefault(CatalogueEntry.Parameter parameter) {
-        String name = group.name().parameter(parameter.name());
-        Value now = group.name().expand(parameter.value());
-        return released.parameters().stream()
-                .filter(old -> old.at("name").equals(Value.of(parameter.name())))
-                .map(old -> group.name().expand(old.at("default")))
-                .filter(old ->
-                        group.parameter(name)
-                                .map(each -> each.at("default"))
-                                .equals(Optional.of(old)))
-                .filter(old ->
-                        !parameter.required() && !old.equals(now) && !now.equals(Value.of("")))
-                .map(_ ->
-                        "%s keeps its value; the catalogue's default is now %s"
-                                .formatted(
-                                        name,
-                                        now.equals(Value.emptySequence())
-                                                ? "an empty list"
-                                                : ParameterValues.text(now)))
-                .findFirst();
-    }
-
-    private boolean isDeclared(Value parameter) {
-        return group.parameter(group.name().parameter(Documents.text(parameter.at("name"))))
-                .filter(declared -> declared.at("type").equals(parameter.at("type")))
-                .isPresent();
     }
 
     /**
@@ -361,7 +210,7 @@ public final class CatalogueUpdate {
             group.parameter(group.name().parameter("pattern"))
                     .ifPresent(each -> values.put("pattern", Documents.text(each.at("default"))));
         }
-        provenance(released, lines).ifPresent(comment -> values.putAll(comment.values()));
+        values.putAll(comment.values());
         return values;
     }
 
@@ -382,11 +231,6 @@ public final class CatalogueUpdate {
                                 .map(each -> group.name().parameter(each.name()))
                                 .toList(),
                         withLaterFragments);
-        // A count also joins the metrics pipeline that gets its result.
-        List<String> pipelines =
-                group.pipelines().stream()
-                        .filter(id -> added.signals().contains(id.split("/", 2)[0]))
-                        .toList();
         return AdditionPlanner.plan(
                 new Snapshot(
                         snapshot.revision(),
@@ -394,7 +238,8 @@ public final class CatalogueUpdate {
                                 .map(each ->
                                         each.meta().key().equals(rest.meta().key()) ? rest : each)
                                 .toList()),
-                new AdditionRequest(added, rest.name(), group.name(), values(), pipelines));
+                new AdditionRequest(
+                        added, rest.name(), group.name(), values(), group.pipelines(added)));
     }
 
     /** A step keeps its {@code before}, although a later boundary would give a new step another. */

@@ -3,6 +3,8 @@ package dev.myriarch.myrctl.fix;
 import dev.myriarch.delivery.edit.yaml.Documents;
 import dev.myriarch.delivery.edit.yaml.SourceFile;
 import dev.myriarch.delivery.edit.yaml.YamlSite;
+import dev.myriarch.fleet.blueprint.Blueprint;
+import dev.myriarch.fleet.blueprint.Fragment;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases.Alias;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
@@ -116,9 +118,32 @@ public final class ComponentRenaming {
             ComponentRename rename, List<Mention> mentions, FleetCollectors collectors) {
         return collectors
                 .objection(snapshot, rename.blueprint(), rename.alias())
+                .or(() -> referenced(rename))
                 .or(() -> collision(rename))
                 .or(() -> obstacle(rename))
                 .or(() -> mentions.stream().flatMap(each -> uneditable(each).stream()).findFirst());
+    }
+
+    /**
+     * A source or destination keeps its IDs, under which it stores its data, until the user sets
+     * others.
+     */
+    private Optional<String> referenced(ComponentRename rename) {
+        String section = rename.alias().kind().plural();
+        for (Blueprint blueprint : snapshot.blueprints().all()) {
+            for (String id : List.of(rename.id(), rename.newId())) {
+                if (tree.areRelated(rename.blueprint(), blueprint.name())
+                        && blueprint.fragments().stream()
+                                .filter(Fragment::isGenerated)
+                                .anyMatch(each ->
+                                        each.config().find(List.of(section, id)).isPresent())) {
+                    return Optional.of(
+                            "a source or destination of the blueprint %s has the ID %s; set its id, and rename it by hand"
+                                    .formatted(blueprint.name(), id));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<String> collision(ComponentRename rename) {

@@ -20,9 +20,10 @@ public final class FixDeclarations {
      * Includes fleets that accept undeclared effects, because a repair can raise the volume beyond
      * the limits of any policy.
      */
-    public static List<ChangeDraft> drafts(Snapshot before, Snapshot after) {
+    public static List<ChangeDraft> drafts(
+            Snapshot before, Snapshot after, List<RenderingPair> pairs) {
         var derived = new DeclarationPlanner();
-        for (RenderingPair pair : RenderingPair.all(before, after)) {
+        for (RenderingPair pair : pairs) {
             if (after.fleet(pair.fleet()).orElseThrow().selfTelemetry().isPresent()) {
                 derived.add(
                         pair.fleet(),

@@ -1,21 +1,23 @@
 package dev.myriarch.myrctl.fix;
 
+import dev.myriarch.delivery.edit.blueprint.FragmentLines;
 import dev.myriarch.delivery.edit.yaml.Documents;
 import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.blueprint.Fragment;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
+import dev.myriarch.fleet.blueprint.entry.Catalogue;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.ObjectMeta;
-import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.HostSecretNames;
+import dev.myriarch.lib.yaml.format.FormatException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -24,33 +26,27 @@ import java.util.stream.Stream;
  * @param from index of the main fragment in the blueprint
  * @param to index behind the last one that follows it directly
  */
-record FragmentGroup(
+public record FragmentGroup(
         BlueprintTree tree, BlueprintObject blueprint, InstanceName name, int from, int to) {
-    private static final String PIPELINES = "service::pipelines::";
 
-    /** Those fragments of a blueprint whose names are valid for {@code myrctl add --name}. */
-    static List<InstanceName> names(BlueprintObject blueprint) {
-        List<InstanceName> names = new ArrayList<>();
-        for (Value fragment : all(blueprint)) {
-            try {
-                names.add(new InstanceName(nameOf(fragment)));
-            } catch (MyriarchException _) {
-                // The user's own fragment, or a further one of a group.
-            }
-        }
-        return names;
+    /**
+     * Those whose name and switch {@code myrctl add} could have written, in the order of the file.
+     */
+    static List<FragmentGroup> in(BlueprintTree tree, BlueprintObject blueprint) {
+        return all(blueprint).stream()
+                .map(FragmentGroup::nameOf)
+                .filter(InstanceName::isValid)
+                .map(name -> of(tree, blueprint, name))
+                .filter(group ->
+                        group.parameter(group.name.parameter(Catalogue.ENABLED.name())).isPresent())
+                .toList();
     }
 
-    static FragmentGroup of(BlueprintTree tree, String blueprintName, InstanceName name) {
-        BlueprintObject blueprint =
-                tree.objects().stream()
-                        .filter(each -> each.name().equals(blueprintName))
-                        .findFirst()
-                        .orElseThrow();
+    static FragmentGroup of(BlueprintTree tree, BlueprintObject blueprint, String name) {
         List<String> names = all(blueprint).stream().map(FragmentGroup::nameOf).toList();
-        int from = names.indexOf(name.text());
+        int from = names.indexOf(name);
         int to = from + 1;
-        while (to < names.size() && names.get(to).startsWith(name.text() + ".")) {
+        while (to < names.size() && names.get(to).startsWith(name + ".")) {
             to++;
         }
         boolean usesHostSecrets =
@@ -58,7 +54,50 @@ record FragmentGroup(
                         .flatMap(FragmentGroup::texts)
                         .anyMatch(text -> text.contains(HostSecretNames.DIRECTORY));
         return new FragmentGroup(
-                tree, blueprint, new InstanceName(name.text(), usesHostSecrets), from, to);
+                tree, blueprint, new InstanceName(name, usesHostSecrets), from, to);
+    }
+
+    /**
+     * The reason for a copy that matches no released text.
+     *
+     * @param part such as {@code fragment shop}
+     */
+    static String unrecognized(String part) {
+        return "the %s is not what release %s writes into this blueprint. If an older release pasted it, run the \"myrctl fix\" of %2$s first; an edited copy stays as it is"
+                .formatted(part, ReleasedCatalogue.RELEASE);
+    }
+
+    /**
+     * @throws FormatException when the fragments are not in block style
+     */
+    FragmentLines lines(Documents documents) {
+        return new FragmentLines(documents.of(blueprint.meta()), from, to);
+    }
+
+    /** The comment above the fragments that names their entry. */
+    Optional<ProvenanceComment> provenance(Documents documents) {
+        try {
+            return lines(documents).commentsAbove().reversed().stream()
+                    .flatMap(each -> ProvenanceComment.parse(each).stream())
+                    .findFirst();
+        } catch (FormatException inFlowStyle) {
+            return Optional.empty();
+        }
+    }
+
+    boolean owns(String fragment) {
+        return fragment.equals(name.text()) || fragment.startsWith(name.text() + ".");
+    }
+
+    /** Whether the blueprint has the entry's parameters, with their types. */
+    boolean declares(CatalogueEntry entry) {
+        return entry.parameters().stream()
+                .filter(each -> each.syntax().isDeclared())
+                .allMatch(each ->
+                        parameter(name.parameter(each.name()))
+                                .filter(declared ->
+                                        declared.at("type").equals(Value.of(each.type())))
+                                .isPresent());
     }
 
     List<Value> fragments() {
@@ -121,41 +160,23 @@ record FragmentGroup(
                         old.origin()));
     }
 
-    List<String> pipelines() {
+    /**
+     * Those of the entry's signals. A counter also joins the metrics pipeline that gets its result.
+     */
+    List<String> pipelines(CatalogueEntry entry) {
         return edits(fragments())
                 .map(edit -> Documents.text(edit.at("path")).split("::", -1))
                 .filter(path -> path.length == 4)
                 .map(path -> path[2])
+                .filter(id -> entry.signals().contains(id.split("/", 2)[0]))
                 .distinct()
                 .toList();
     }
 
-    /** Whether the list edits only add the entry's components, at the places where others do. */
-    boolean joinsPipelinesAs(List<Value> others) {
-        List<String> own = ids();
-        List<List<Value>> expected = new ArrayList<>(places(others));
-        if (main().at("config").at("processors") instanceof Value.Null) {
-            // A source may have gained a processor since the release.
-            expected.removeIf(place -> Documents.text(place.get(1)).endsWith("::processors"));
-        }
-        return edits(fragments())
-                        .allMatch(edit ->
-                                Set.of("path", "add", "before")
-                                                .containsAll(edit.entriesOrEmpty().keySet())
-                                        && edit.at("add").textsOrEmpty().size() == 1
-                                        && own.containsAll(edit.at("add").textsOrEmpty()))
-                // The current entry may add a second component at each place.
-                && places(fragments()).equals(expected.stream().distinct().toList());
-    }
-
-    /**
-     * Names another layer that writes a setting which the new configuration changes. A queue size
-     * in requests, for one, would become a size in bytes.
-     */
+    /** Names another layer that writes a setting which the new configuration changes. */
     Optional<String> overridden(List<Value> current) {
         Value newConfig = current.getFirst().at("config");
-        List<String> moved = new ArrayList<>(members(fragments()));
-        moved.removeAll(members(current));
+
         for (BlueprintObject other : tree.objects()) {
             if (tree.areRelated(blueprint.name(), other.name())) {
                 List<Value> layers = new ArrayList<>(all(other));
@@ -165,10 +186,7 @@ record FragmentGroup(
                 }
                 Optional<String> setting =
                         layers.stream()
-                                .flatMap(layer ->
-                                        Stream.concat(
-                                                overrides(layer.at("config"), newConfig),
-                                                placed(layer, moved)))
+                                .flatMap(layer -> overrides(layer.at("config"), newConfig))
                                 .findFirst();
                 if (setting.isPresent()) {
                     return Optional.of(
@@ -180,38 +198,13 @@ record FragmentGroup(
         return Optional.empty();
     }
 
-    /**
-     * The current entry may reach a pipeline through a connector, which such a layer would miss.
-     */
-    private static Stream<String> placed(Value layer, List<String> moved) {
-        return Stream.of(layer.at("lists"), layer.at("remove"), layer.at("config").at("service"))
-                .flatMap(FragmentGroup::texts)
-                .map(text -> text.replaceFirst("^\\w+::", ""))
-                .filter(moved::contains)
-                .map("the place of %s in pipelines"::formatted);
-    }
-
-    private static Stream<String> texts(Value value) {
+    static Stream<String> texts(Value value) {
         return value instanceof Value.Text(String text)
                 ? Stream.of(text)
                 : Stream.concat(
                                 value.elementsOrEmpty().stream(),
                                 value.entriesOrEmpty().values().stream())
                         .flatMap(FragmentGroup::texts);
-    }
-
-    private List<String> ids() {
-        return fragments().stream()
-                .flatMap(each -> each.at("config").entriesOrEmpty().values().stream())
-                .flatMap(section -> section.entriesOrEmpty().keySet().stream())
-                .toList();
-    }
-
-    private static List<String> members(List<Value> fragments) {
-        return edits(fragments)
-                .filter(edit -> Documents.text(edit.at("path")).startsWith(PIPELINES))
-                .flatMap(edit -> edit.at("add").textsOrEmpty().stream())
-                .toList();
     }
 
     private Stream<String> overrides(Value config, Value newConfig) {
@@ -224,36 +217,13 @@ record FragmentGroup(
                 for (Map.Entry<String, Value> setting :
                         config.at(section).at(id).entriesOrEmpty().entrySet()) {
                     String key = setting.getKey();
-                    if (!old.at(key).equals(next.at(key))
-                            && !onlyChoosesStorage(key, setting.getValue())) {
+                    if (!old.at(key).equals(next.at(key))) {
                         paths.add(String.join("::", section, id, key));
                     }
                 }
             }
         }
         return paths.stream();
-    }
-
-    /**
-     * As the entry persistent-queue does. It still wins, so the stored queue stays in its place.
-     */
-    private static boolean onlyChoosesStorage(String key, Value value) {
-        return key.equals("sending_queue")
-                && value.entriesOrEmpty().keySet().equals(Set.of("enabled", "storage"));
-    }
-
-    private static List<List<Value>> places(List<Value> fragments) {
-        return fragments.stream()
-                .flatMap(fragment ->
-                        edits(List.of(fragment))
-                                .filter(edit ->
-                                        Documents.text(edit.at("path")).startsWith(PIPELINES))
-                                .map(edit ->
-                                        List.of(
-                                                fragment.at("when"),
-                                                edit.at("path"),
-                                                edit.at("before"))))
-                .toList();
     }
 
     private static Stream<Value> edits(List<Value> fragments) {

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
  * (field "user.email"), tested ...}.
  *
  * @param start the text before the words on how the entry is tested
- * @param values what a step was added with, and no parameter of the blueprint holds
+ * @param values the arguments that no parameter of the blueprint holds
  */
-record ProvenanceComment(String start, String entry, Map<String, String> values) {
+public record ProvenanceComment(String start, String entry, Map<String, String> values) {
     private static final Pattern START =
             Pattern.compile("From the catalogue entry ([a-z0-9-]++)(?: \\(([^)]*+)\\))?, ");
     private static final Pattern VALUE = Pattern.compile("(\\w++) \"([^\"]*+)\"");
@@ -22,7 +22,7 @@ record ProvenanceComment(String start, String entry, Map<String, String> values)
     private static final Pattern ESCAPE =
             Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|U((?:000\\p{XDigit}|0010)\\p{XDigit}{4}))");
 
-    ProvenanceComment {
+    public ProvenanceComment {
         values = Map.copyOf(values);
     }
 

@@ -25,13 +25,11 @@ import java.util.stream.Stream;
  */
 public enum StarterCorrection {
     LISTEN_ON_IPV6("brackets around ${env:POD_IP}, which an IPv6 address needs"),
-    KUBELET_ON_IPV6("the chart's K8S_NODE_HOST in the kubelet's URL, which an IPv6 address needs"),
     ORDERED_QUEUE(
             "num_consumers: 1, which keeps metrics in order; under load, each signal sends one request of 3 to 4 MB at a time, instead of ten of 256 KiB or more"),
     APPLICATION_INSTANCE(
             "the processor transform/instance, which gives an application separate series for each host");
 
-    private static final String OLD_KUBELET_HOST = "${env:K8S_NODE_IP:-${env:K8S_NODE_NAME}}";
     private static final String QUEUE_SIZE = "[[ mul .params.queueMiB 1048576 ]]";
     private static final String INSTANCE =
             """
@@ -94,17 +92,6 @@ public enum StarterCorrection {
                                             endpoint(each).matches("\\$\\{env:POD_IP}:\\d+")),
                             "endpoint",
                             each -> "\"[" + endpoint(each).replace("}:", "}]:") + "\"");
-            case KUBELET_ON_IPV6 ->
-                    set(
-                            below(spec, "parameters")
-                                    .filter(each ->
-                                            Documents.text(each.node(), "default")
-                                                    .equals(
-                                                            "https://"
-                                                                    + OLD_KUBELET_HOST
-                                                                    + ":10250")),
-                            "default",
-                            _ -> "https://${env:K8S_NODE_HOST:-" + OLD_KUBELET_HOST + "}:10250");
             case ORDERED_QUEUE -> edit(unorderedQueues(spec), StarterCorrection::order);
             case APPLICATION_INSTANCE ->
                     lacksInstance(spec) ? addInstance(document) : new Result.NotNeeded();

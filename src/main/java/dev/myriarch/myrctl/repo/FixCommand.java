@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "fix",
         description = {
-            "Replaces deprecated component names, and updates steps and the catalogue fragments that you have not"
-                    + " edited. Comments and formatting are preserved. Says when a change abandons stored data,"
+            "Converts pasted sources and destinations into references, replaces deprecated component names, and updates"
+                    + " steps. Edited copies, comments and formatting are preserved. Says when a change abandons stored data,"
                     + " and where an old name remains.",
             "Exit codes: 0 done or nothing to do, 1 nothing was written because of an error, or"
                     + " --check found a change, 2 usage or other error."
@@ -35,6 +35,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 public final class FixCommand implements Callable<Integer> {
+    static final String REFERENCES = "references";
     private static final String NAMES = "names";
     private static final String CATALOGUE = "catalogue";
     private static final String BATCH = "batch";
@@ -57,8 +58,14 @@ public final class FixCommand implements Callable<Integer> {
             names = "--only",
             paramLabel = "STEP",
             description =
-                    "names, catalogue or batch (default: names and catalogue). batch replaces the batch processor by batching in the exporters.")
+                    "references, catalogue, names or batch (default: all but batch). catalogue includes references. batch replaces the batch processor by batching in the exporters.")
     private @Nullable String only;
+
+    @Option(
+            names = "--allow-restart",
+            description =
+                    "Also converts a copy whose reference only restarts the collectors, for example by listing their receivers in another order.")
+    private boolean allowsRestart;
 
     @Option(
             names = "--collector-version",
@@ -75,17 +82,20 @@ public final class FixCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         boolean json = outputFormat.isJson("text");
-        if (only != null && !List.of(NAMES, CATALOGUE, BATCH).contains(only)) {
-            throw CommandException.trouble("--only takes names, catalogue or batch");
+        if (only != null && !List.of(REFERENCES, CATALOGUE, NAMES, BATCH).contains(only)) {
+            throw CommandException.trouble("--only takes references, catalogue, names or batch");
         }
         FleetCollectors collectors = new FleetCollectors(version(), repository.components(cli));
         Path root = repository.folder(cli);
         RepositoryFix fix =
                 new RepositoryFix(cli, root, RepositoryFiles.read(cli, root), collectors);
+        if (only == null || only.equals(REFERENCES) || only.equals(CATALOGUE)) {
+            fix.convertCopies(allowsRestart);
+        }
         if (only == null || only.equals(CATALOGUE)) {
-            fix.upgradeSteps();
-            fix.updateCatalogueFragments();
-            fix.addRetryCopies();
+            fix.checkTogether(fix::upgradeSteps);
+            fix.checkTogether(fix::updateCatalogueFragments);
+            fix.checkTogether(fix::addRetryCopies);
         }
         if (only == null || only.equals(NAMES)) {
             fix.renameComponents();
@@ -93,10 +103,10 @@ public final class FixCommand implements Callable<Integer> {
         if (only == null) {
             fix.offerExporterBatching();
         } else if (only.equals(BATCH)) {
-            fix.moveBatchingToExporters();
+            fix.checkTogether(fix::moveBatchingToExporters);
             // Without the batch processor, the error of a full queue reaches the receivers.
             if (!fix.files().changed().isEmpty()) {
-                fix.addRetryCopies();
+                fix.checkTogether(fix::addRetryCopies);
             }
         }
         fix.finish(snapshot -> publicUrl.applyTo(snapshot, cli));
@@ -160,6 +170,7 @@ public final class FixCommand implements Callable<Integer> {
 
     private String label(RepositoryFix.Kind kind) {
         return switch (kind) {
+            case CONVERTED -> writes() ? "converted" : "would convert";
             case RENAMED -> writes() ? "renamed" : "would rename";
             case UPDATED -> writes() ? "updated" : "would update";
             case MOVED -> writes() ? "moved" : "would move";

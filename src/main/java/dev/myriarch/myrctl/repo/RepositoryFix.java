@@ -11,7 +11,10 @@ import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.SamplePaths;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.parse.ParsedFileCache;
+import dev.myriarch.fleet.gitops.parse.RepositoryParser;
 import dev.myriarch.fleet.gitops.sync.RepositorySource.Fetch.Content;
+import dev.myriarch.fleet.gitops.validate.SnapshotValidator;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.lib.base.TextException;
@@ -24,11 +27,11 @@ import dev.myriarch.myrctl.fix.BatchRefusal;
 import dev.myriarch.myrctl.fix.CatalogueUpdate;
 import dev.myriarch.myrctl.fix.CatalogueUpdate.Outcome;
 import dev.myriarch.myrctl.fix.ComponentRenaming;
+import dev.myriarch.myrctl.fix.CopyConversion;
 import dev.myriarch.myrctl.fix.FixDeclarations;
 import dev.myriarch.myrctl.fix.FleetCollectors;
 import dev.myriarch.myrctl.fix.PipelineTestFiles;
 import dev.myriarch.myrctl.fix.RemainingMentions;
-import dev.myriarch.myrctl.fix.RemoveSecretsUpdate;
 import dev.myriarch.myrctl.fix.RenderingPair;
 import dev.myriarch.myrctl.fix.StarterCorrection;
 import dev.myriarch.myrctl.fix.StoredQueue;
@@ -43,7 +46,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -59,13 +61,20 @@ final class RepositoryFix {
     private final Content content;
     private final FixedFiles files;
     private final FleetCollectors collectors;
-    private final Snapshot original;
+    private final ParsedFileCache parsedFiles = new ParsedFileCache();
     private final Set<Line> report = new LinkedHashSet<>();
+
+    /** A revision that renders as the files on disk do. */
+    private Snapshot original;
+
     private Snapshot snapshot;
+    private List<Issue> issues;
+    private boolean defersChecks;
     private List<StoredQueue> renamedQueues = List.of();
 
     /** What a line of the report says. */
     enum Kind {
+        CONVERTED,
         RENAMED,
         UPDATED,
         MOVED,
@@ -85,7 +94,9 @@ final class RepositoryFix {
         this.content = content;
         this.collectors = collectors;
         this.files = new FixedFiles(cli, root, content.files());
-        this.original = validate().snapshot("fix");
+        Repository onDisk = validate();
+        this.original = onDisk.snapshot("fix");
+        this.issues = onDisk.issues();
         this.snapshot = original;
     }
 
@@ -95,6 +106,36 @@ final class RepositoryFix {
 
     List<Line> report() {
         return List.copyOf(report);
+    }
+
+    /** Comes before all other changes. */
+    void convertCopies(boolean allowsRestart) {
+        CopyConversion.Result result =
+                CopyConversion.plan(
+                        snapshot,
+                        content,
+                        new CopyConversion.Options(collectors.components(), allowsRestart));
+        result.files().forEach(files::put);
+        result.validation().ifPresent(this::adopt);
+        for (CopyConversion.Converted each : result.converted()) {
+            say(Kind.CONVERTED, each.copy().subject() + " to a reference");
+            if (each.isRepaired()) {
+                say(
+                        Kind.NOTE,
+                        "%s gets the repairs of its entry, so its collectors restart"
+                                .formatted(each.copy().subject()));
+            }
+        }
+        result.kept().forEach(each -> say(Kind.KEPT, each.copy().subject() + ": " + each.reason()));
+        if (!result.converted().isEmpty()) {
+            say(
+                    Kind.NOTE,
+                    "upgrade all server replicas before you commit; older ones reject references");
+        }
+        if (!allowsRestart
+                && result.converted().stream().noneMatch(CopyConversion.Converted::isRepaired)) {
+            original = snapshot;
+        }
     }
 
     /** Upgrades all steps of an entry together, because they can share processors. */
@@ -146,7 +187,7 @@ final class RepositoryFix {
     void updateCatalogueFragments() {
         for (CatalogueUpdate.Candidate candidate : CatalogueUpdate.candidates(snapshot)) {
             switch (CatalogueUpdate.plan(snapshot, objectFiles(), candidate)) {
-                case Outcome.Nothing _ -> resumeRemoveSecrets(candidate);
+                case Outcome.Nothing _ -> {}
                 case Outcome.Kept(String reason) ->
                         say(Kind.KEPT, candidate.subject() + ": " + reason);
                 case Outcome.Updated update -> tryUpdate(candidate, update);
@@ -185,19 +226,8 @@ final class RepositoryFix {
     }
 
     private void tryUpdate(CatalogueUpdate.Candidate candidate, Outcome.Updated update) {
-        List<RepositoryFile> earlierFiles = objectFiles();
-        Snapshot earlier = snapshot;
-        boolean removesSecrets = update.entry().equals(RemoveSecretsUpdate.ENTRY);
-        List<String> repairs = new ArrayList<>();
-        Optional<String> problem =
-                apply(List.of(update.file()))
-                        .or(() ->
-                                removesSecrets
-                                        ? repairPipelines(candidate, repairs::add)
-                                        : Optional.empty());
+        Optional<String> problem = apply(List.of(update.file()));
         if (problem.isPresent()) {
-            earlierFiles.forEach(files::put);
-            snapshot = earlier;
             say(
                     Kind.KEPT,
                     "%s: with the current entry, %s".formatted(candidate.subject(), problem.get()));
@@ -207,56 +237,24 @@ final class RepositoryFix {
                 Kind.UPDATED,
                 "%s to the current entry %s".formatted(candidate.subject(), update.entry()));
         update.notes().forEach(note -> say(Kind.NOTE, note));
-        update.warning().ifPresent(text -> say(Kind.WARNING, candidate.subject() + ": " + text));
-        repairs.forEach(each -> say(Kind.UPDATED, each));
-        if (removesSecrets) {
-            finishRemoveSecrets(candidate);
-        }
     }
 
-    /** An earlier run may have updated the fragment, and stopped at a later step. */
-    private void resumeRemoveSecrets(CatalogueUpdate.Candidate candidate) {
-        if (new RemoveSecretsUpdate(snapshot, candidate).applies()) {
-            repairPipelines(candidate, each -> say(Kind.UPDATED, each))
-                    .ifPresentOrElse(
-                            problem ->
-                                    say(Kind.WARNING, "secrets can still get through: " + problem),
-                            () -> finishRemoveSecrets(candidate));
-        }
-    }
-
-    /** Returns why a pipeline would mask less than with the released remove-secrets. */
-    private Optional<String> repairPipelines(
-            CatalogueUpdate.Candidate candidate, Consumer<String> done) {
-        for (RemoveSecretsUpdate.Step step :
-                new RemoveSecretsUpdate(snapshot, candidate).pipelineSteps(objectFiles())) {
-            Optional<RepositoryFile> edited = step.edit().apply(objectFiles());
-            Optional<String> problem = edited.flatMap(file -> apply(List.of(file)));
-            if (problem.isPresent()) {
-                return Optional.of(
-                        "fix cannot update %s: %s".formatted(step.change(), problem.get()));
-            }
-            edited.ifPresent(_ -> done.accept(step.change()));
-        }
-        return new RemoveSecretsUpdate(snapshot, candidate).weakness(objectFiles());
-    }
-
-    private void finishRemoveSecrets(CatalogueUpdate.Candidate candidate) {
-        for (RemoveSecretsUpdate.Step step :
-                new RemoveSecretsUpdate(snapshot, candidate).steps(objectFiles())) {
-            Optional<String> problem =
-                    step.edit()
-                            .apply(objectFiles())
-                            .map(file -> apply(List.of(file)).map("with that change, "::concat))
-                            .orElse(Optional.of("its YAML cannot be edited line by line"));
-            if (problem.isPresent()) {
-                say(
-                        Kind.WARNING,
-                        "secrets can still get through until you update %s: %s"
-                                .formatted(step.change(), problem.get()));
-                return;
-            }
-            say(Kind.UPDATED, step.change());
+    /**
+     * Runs steps, and checks their result once. Only if that finds a problem, it runs them again
+     * and checks each change, to leave out the culprit.
+     */
+    void checkTogether(Runnable steps) {
+        Snapshot before = snapshot;
+        List<RepositoryFile> filesBefore = objectFiles();
+        List<Line> reportBefore = report();
+        defersChecks = true;
+        steps.run();
+        defersChecks = false;
+        snapshot = before;
+        if (!objectFiles().equals(filesBefore) && apply(List.of()).isPresent()) {
+            filesBefore.forEach(files::put);
+            report.retainAll(reportBefore);
+            steps.run();
         }
     }
 
@@ -264,18 +262,33 @@ final class RepositoryFix {
     private Optional<String> apply(List<RepositoryFile> changed) {
         List<RepositoryFile> old = changed.stream().map(each -> files.get(each.path())).toList();
         changed.forEach(files::put);
+        Optional<Snapshot> unchecked =
+                defersChecks
+                        ? RepositoryParser.parseStored(
+                                        snapshot.revision(), objectFiles(), parsedFiles)
+                                .filter(each -> each.blueprints().findings().isEmpty())
+                        : Optional.empty();
+        if (unchecked.isPresent()) {
+            snapshot = unchecked.get();
+            return Optional.empty();
+        }
         Repository next = validate();
         Optional<String> problem = problem(next);
         if (problem.isPresent()) {
             old.forEach(files::put);
         } else {
-            snapshot = next.snapshot("fix");
+            adopt(next.result());
         }
         return problem;
     }
 
+    private void adopt(SnapshotValidator.Result valid) {
+        snapshot = valid.snapshot().orElseThrow();
+        issues = valid.issues();
+    }
+
     void addRetryCopies() {
-        for (RetryCopyRepair repair : RetryCopyRepair.of(snapshot, validate().issues())) {
+        for (RetryCopyRepair repair : RetryCopyRepair.of(snapshot, issues)) {
             if (repair.isNeededIn(snapshot)) {
                 repair.edit(files::get)
                         .map(file -> apply(List.of(file)))
@@ -356,7 +369,7 @@ final class RepositoryFix {
                     "nothing was written: with the new names, %s. Rename the components by hand"
                             .formatted(OutputText.plain(problem.get())));
         }
-        snapshot = next.snapshot("fix");
+        adopt(next.result());
     }
 
     /**
@@ -366,7 +379,7 @@ final class RepositoryFix {
      * @param served sets the public URL
      */
     void finish(UnaryOperator<Snapshot> served) {
-        if (files.changed().isEmpty()) {
+        if (snapshot.equals(original)) {
             return;
         }
         List<RenderingPair> pairs = RenderingPair.all(original, snapshot);
@@ -378,7 +391,7 @@ final class RepositoryFix {
                                     "fleet %s: %s".formatted(pair.fleet(), cost.message())));
         }
         renamedQueues.forEach(queue -> warnUnlessRendered(queue, pairs));
-        FixDeclarations.drafts(original, snapshot).forEach(this::declare);
+        FixDeclarations.drafts(original, snapshot, pairs).forEach(this::declare);
         Set<String> compared = pairs.stream().map(RenderingPair::fleet).collect(Collectors.toSet());
         original.fleets().stream()
                 .filter(fleet -> !compared.contains(fleet.name()))

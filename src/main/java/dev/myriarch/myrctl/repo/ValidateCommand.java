@@ -2,7 +2,9 @@ package dev.myriarch.myrctl.repo;
 
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Origin;
+import dev.myriarch.fleet.blueprint.collector.ComponentSet;
 import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.sync.RepositorySource.Fetch.Content;
 import dev.myriarch.fleet.gitops.validate.BuildComponentCheck;
 import dev.myriarch.fleet.gitops.validate.CheckCoverage;
 import dev.myriarch.lib.base.output.ShellWords;
@@ -14,6 +16,7 @@ import dev.myriarch.myrctl.collector.CollectorOptions;
 import dev.myriarch.myrctl.collector.CollectorSource;
 import dev.myriarch.myrctl.collector.CollectorValidation;
 import dev.myriarch.myrctl.distribution.PackagedDistribution;
+import dev.myriarch.myrctl.fix.CopyConversion;
 import dev.myriarch.myrctl.report.CoverageSummary;
 import dev.myriarch.myrctl.report.Report;
 import dev.myriarch.platform.domain.IssueCode;
@@ -70,7 +73,11 @@ public final class ValidateCommand implements Callable<Integer> {
         output.check();
         Optional<CollectorSource> collectors = collector.source(cli);
         Map<String, PackagedDistribution> packaged = packaged();
-        Repository read = repository.read(cli);
+        Path root = repository.folder(cli);
+        Content content = RepositoryFiles.read(cli, root);
+        Optional<ComponentSet> available = repository.components(cli);
+        Repository read = Repository.of(cli.shown(root), content, available);
+        List<Issue> copies = convertibleCopies(read, content, available);
         if (!packaged.isEmpty()) {
             BuildComponentCheck components =
                     new BuildComponentCheck(
@@ -96,16 +103,43 @@ public final class ValidateCommand implements Callable<Integer> {
         Optional<String> command =
                 collectors.isPresent() ? Optional.empty() : Optional.of(collectorCommand(read));
         Report report =
-                read.report("validate", strict).with(new CoverageSummary(coverage, command));
+                read.with(copies)
+                        .report("validate", strict)
+                        .with(new CoverageSummary(coverage, command));
         output.write(cli, report);
         return report.passed() ? 0 : CommandException.NEGATIVE;
+    }
+
+    /** The server accepts them. They fail here, because no repair of an entry reaches a copy. */
+    private List<Issue> convertibleCopies(
+            Repository read, Content content, Optional<ComponentSet> available) {
+        String command =
+                "myrctl fix %s --only %s".formatted(directory(read), FixCommand.REFERENCES);
+        return read.result().snapshot().stream()
+                .map(snapshot ->
+                        CopyConversion.plan(
+                                snapshot, content, new CopyConversion.Options(available, false)))
+                .flatMap(result -> result.converted().stream())
+                .map(CopyConversion.Converted::copy)
+                .map(copy ->
+                        Finding.error(
+                                IssueCode.PASTED_ENTRY,
+                                copy.origin(),
+                                "the %s is a copy of the entry %s, and gets no repairs; convert it with: %s"
+                                        .formatted(copy.subject(), copy.entry().name(), command)))
+                .map(Issue::of)
+                .toList();
+    }
+
+    private static String directory(Repository read) {
+        return ShellWords.quote(read.folder().isEmpty() ? "." : read.folder());
     }
 
     /** Repeats --strict: without it, a rejection in a fleet that has no sample agent passes. */
     private String collectorCommand(Repository read) {
         return "myrctl validate %s%s%s --collector %s"
                 .formatted(
-                        ShellWords.quote(read.folder().isEmpty() ? "." : read.folder()),
+                        directory(read),
                         strict ? " --strict" : "",
                         repository
                                 .componentsFile()

@@ -345,7 +345,7 @@ public enum IssueCode implements LowerCaseEnum {
               logs:
                 processors: [redaction/remove-secrets]   # lacks transform/remove-secrets
             """,
-            "Run myrctl fix. Replace an edited fragment with myrctl add step mask, and rotate the secrets that may have reached the backend."),
+            "Run the myrctl fix of release 0.7.0, or replace the fragment with myrctl add step mask, and rotate the secrets that may have reached the backend."),
     SAMPLER_DROPS_SAMPLED_SPANS(
             Weight.INFO,
             "The sampler of sample-traces@1, or of that entry's fragment up to release 0.6.0, drops every span whose trace state has ot=th or ot=rv. It writes both itself, so an agent and its gateway together deliver nothing.",
@@ -354,7 +354,7 @@ public enum IssueCode implements LowerCaseEnum {
               traces:
                 - use: sample-traces@1
             """,
-            "Run myrctl fix, and roll out gateways before their agents. Replace an edited fragment or your own sampler with myrctl add step sample-traces."),
+            "Run myrctl fix, and roll out gateways before their agents. Replace a fragment or your own sampler with myrctl add step sample-traces."),
     TAIL_SAMPLING_ON_REPLICAS(
             Weight.INFO,
             "A tail_sampling processor follows a receiver that spreads its senders over replicas with max_connection_age. Each replica decides on a part of a trace, so a trace with an error loses its other spans. Replicas without that setting are not detected.",
@@ -459,6 +459,15 @@ public enum IssueCode implements LowerCaseEnum {
             "A step's field starts with body, attributes, resource or scopeAttributes, so the step probably finds nothing.",
             "with: {field: body.card}",
             "Leave out the prefix, unless your records have a key of that name."),
+    PASTED_ENTRY(
+            Weight.ERROR,
+            "A source or destination is an unedited copy that release 0.7.0 pasted, so no repair of its entry reaches it. Only myrctl validate reports it; the server applies the revision.",
+            """
+            fragments:
+              # From the catalogue entry log-files, tested end to end with a real collector.
+              - name: shop
+            """,
+            "Upgrade all server replicas, then run myrctl fix --only references and commit the result."),
     STEP_OUTDATED(
             Weight.INFO,
             "A step's entry has a newer version.",

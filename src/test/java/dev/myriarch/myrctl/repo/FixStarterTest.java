@@ -13,51 +13,34 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The repository has starter blueprints of release 3dc3a5e9, with the entries that changed since.
- */
+/** The repository has starter blueprints of release 3dc3a5e9, and one copy of that release. */
 final class FixStarterTest {
     private static final Path RELEASED =
-            Path.of("src/test/resources/dev/myriarch/myrctl/fix/added-by-3dc3a5e9");
+            Path.of("src/test/resources/dev/myriarch/myrctl/fix/starters-of-3dc3a5e9");
 
     @TempDir private Path folder;
 
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n"})
-    void correctsFragmentsAndStartersOnce(String lineEnd) throws IOException {
+    void correctsStartersOnceAndRefersAnOlderCopyToItsRelease(String lineEnd) throws IOException {
         copy(text -> text.replace("\n", lineEnd));
 
         CommandRun run = CommandRun.in(folder, "fix", "--only", "catalogue");
 
-        assertThat(run.out())
-                .as(run.transcript())
-                .contains("out_of_order_time_window")
-                .doesNotContain("kept ");
         assertThat(run.out().lines())
-                .filteredOn(line -> line.startsWith("warning:"))
+                .as(run.transcript())
+                .filteredOn(line -> line.startsWith("kept "))
                 .singleElement()
                 .asString()
-                .contains("prometheusRemoteWriteLabels", "merge");
-        assertThat(run.out().lines())
-                .filteredOn(line -> line.startsWith("updated fragment"))
-                .hasSize(12);
+                .contains("destination gateway", "run the \"myrctl fix\" of 0.7.0 first");
         assertThat(CommandRun.in(folder, "render", "--sample", "linux").out())
-                .contains(
-                        "- transform/instance",
-                        "- transform/postgresql",
-                        "current/postgresql-password}")
-                .containsPattern("(?s)(num_consumers: 1\n.*){3}")
-                .contains("min_size: 3000000", "min_size: 1500000")
-                .doesNotContain("resource_to_telemetry_conversion", "min_size: 262144");
+                .contains("- transform/instance", "num_consumers: 1", "min_size: 3000000")
+                .doesNotContain("min_size: 262144");
         assertThat(CommandRun.in(folder, "render", "--sample", "kubernetes-node").out())
-                .contains(
-                        "[${env:POD_IP}]:4317",
-                        "[${env:POD_IP}]:4318",
-                        "K8S_NODE_HOST",
-                        "num_consumers: 1");
+                .contains("[${env:POD_IP}]:4317", "[${env:POD_IP}]:4318");
         assertThat(CommandRun.in(folder, "validate", "--strict").exitCode()).isZero();
         assertThat(CommandRun.in(folder, "fix", "--only", "catalogue").out())
-                .isEqualTo("nothing to change\n");
+                .endsWith("nothing to change\n");
     }
 
     @Test
@@ -66,19 +49,10 @@ final class FixStarterTest {
                 text.replace(
                                 "\n        sending_queue:\n",
                                 "\n        sending_queue:\n          num_consumers: 4\n")
-                        .replace(
-                                "processors: [resource/nginx.host]",
-                                "processors: [memory_limiter, resource/nginx.host]")
-                        .replace(
-                                "redis.host\n      when: \"[[ ",
-                                "redis.host\n      when: \"[[ and true ")
                         .replace("${env:POD_IP}:4317", "'${env:POD_IP}:4317'"));
 
         assertThat(CommandRun.in(folder, "fix", "--only", "catalogue").out())
-                .contains(
-                        "kept fragment nginx ",
-                        "kept fragment redis ",
-                        "kept blueprint kubernetes-node without brackets")
+                .contains("kept blueprint kubernetes-node without brackets")
                 .doesNotContain("with num_consumers");
     }
 

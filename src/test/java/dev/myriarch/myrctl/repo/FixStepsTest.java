@@ -112,25 +112,21 @@ final class FixStepsTest {
     }
 
     @Test
-    void counterGetsTheSuccessorOfBatchOnlyWhenTheSampleAgentsHaveIt() throws IOException {
+    void convertedCounterKeepsTheSuccessorOfBatch() throws IOException {
         CommandRun.in(folder, "init");
-        PastedCopy.add(folder, "linux-host", "count-logs", "metric=n");
-        assertThat(CommandRun.in(folder, "fix").out()).endsWith("nothing to change\n");
         Path sample = folder.resolve("gitops/samples/agents/linux.yaml");
         Files.writeString(
                 sample,
                 Files.readString(sample)
                         .replaceFirst("collectorVersion: .*", "collectorVersion: 0.165.0"));
-        assertThat(CommandRun.in(folder, "render", "--sample=linux").out())
-                .contains(" batch/count-logs");
+        PastedCopy.add(folder, "linux-host", "count-logs", "metric=n");
 
-        assertThat(CommandRun.in(folder, "fix").out()).contains("updated fragment count-logs");
+        assertThat(CommandRun.in(folder, "fix").out()).contains("converted destination count-logs");
 
         assertThat(CommandRun.in(folder, "render", "--sample=linux").out())
                 .contains(" queue_batch/count-logs", "flush_timeout: 10s", "queue_size: 200000")
                 .doesNotContain(" batch/count-logs");
         assertThat(CommandRun.in(folder, "validate", "--strict").exitCode()).isZero();
-        assertThat(CommandRun.in(folder, "fix").out()).doesNotContain("fragment");
     }
 
     private void write(boolean selfTelemetry) throws IOException {

@@ -41,11 +41,20 @@ public final class StepFileEdit {
     /** Appends a step that runs a processor of the configuration. */
     public static RepositoryFile addProcessor(
             RepositoryFile file, String blueprint, String pipeline, String id) {
+        return addProcessor(file, blueprint, pipeline, id, Optional.empty());
+    }
+
+    /**
+     * @param before the name of a step of the pipeline; empty for the end
+     */
+    public static RepositoryFile addProcessor(
+            RepositoryFile file,
+            String blueprint,
+            String pipeline,
+            String id,
+            Optional<String> before) {
         var edit = new StepFileEdit(file, SpecEdit.objectOf(blueprint));
-        edit.insert(
-                pipeline,
-                Optional.empty(),
-                "- processor: %s\n".formatted(FlowYaml.flowElement(id)));
+        edit.insert(pipeline, before, "- processor: %s\n".formatted(FlowYaml.flowElement(id)));
         return edit.spec.file();
     }
 

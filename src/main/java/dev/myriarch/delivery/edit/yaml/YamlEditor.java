@@ -247,6 +247,13 @@ public final class YamlEditor {
                 .collect(Collectors.joining(separator));
     }
 
+    /** What the edits delete, in the order of the file. */
+    public String removedText() {
+        StringBuilder removed = new StringBuilder();
+        deleted.stream().forEach(at -> removed.append(text.charAt(at)));
+        return removed.toString();
+    }
+
     /** Empty unless the new text means exactly the requested changes. An alias can prevent that. */
     public Optional<RepositoryFile> result() {
         StringBuilder edited = new StringBuilder();

@@ -47,7 +47,7 @@ final class WeakMaskingCheck {
                 && statements(processors, id, "logs")
                         .anyMatch(WeakMaskingCheck::turnsFieldsIntoText)) {
             return Optional.of(
-                    "turns a map or list that it masks into text, so later steps miss its fields; run \"myrctl fix\"");
+                    "turns a map or list that it masks into text, so later steps miss its fields; run the \"myrctl fix\" of release 0.7.0");
         }
         if (!FieldCheck.type(id).equals("redaction")) {
             return Optional.empty();
@@ -69,7 +69,7 @@ final class WeakMaskingCheck {
                 .filter(each -> processorIds(each.getValue()).contains(id))
                 .anyMatch(each -> !masksSecrets(each.getKey(), each.getValue(), processors))) {
             return Optional.of(
-                    "alone lets secrets through in nested attributes, span names, URLs and Basic credentials; run \"myrctl fix\", and list the entry's transform processor before it in each pipeline, or add the step mask");
+                    "alone lets secrets through in nested attributes, span names, URLs and Basic credentials; run the \"myrctl fix\" of release 0.7.0, and list the entry's transform processor before it in each pipeline, or add the step mask");
         }
         return breaksJson
                 ? Optional.of(

@@ -108,8 +108,7 @@ public final class Catalogue {
                         .map(stage ->
                                 new ProcessingStep(
                                         ProcessingStep.Stage.valueOf(constant(stage)),
-                                        optional(fields, "operator"),
-                                        true));
+                                        optional(fields, "operator")));
         if (step.isPresent()) {
             parameters.addAll(ProcessingStep.LIMITS);
             config =
@@ -159,7 +158,8 @@ public final class Catalogue {
                                 .toList(),
                         optional(fields, "exporterConfig"),
                         optional(fields, "metricProcessors"),
-                        state,
+                        state.map(when ->
+                                new CatalogueEntry.Option("state", when, SharedConfig.STATE)),
                         hostName(optional(fields, "hostName").orElse("unchanged")),
                         ChartNeeds.of(fields.at("chart"))),
                 step);

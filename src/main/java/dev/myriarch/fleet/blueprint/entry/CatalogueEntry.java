@@ -139,14 +139,14 @@ public record CatalogueEntry(
      *
      * @param exporterConfig settings for each exporter that has a sending queue
      * @param metricProcessors what metrics pass on the way to this destination only
-     * @param state when the entry uses the shared state directory, as in {@link Option#when}
+     * @param state the shared state directory, and when the entry uses it
      */
     public record Configuration(
             String main,
             List<Option> options,
             Optional<String> exporterConfig,
             Optional<String> metricProcessors,
-            Optional<String> state,
+            Optional<Option> state,
             HostName hostName,
             ChartNeeds chart) {
         public Configuration {

@@ -4,7 +4,7 @@ package dev.myriarch.fleet.blueprint.entry;
  * Which host the data of a source describes. Where the pipeline that it joins would give the data
  * no name or a wrong one, the source gets a pipeline of its own with a {@code resource} processor.
  */
-public sealed interface HostName {
+public interface HostName {
     /**
      * The processor's actions as a YAML list; empty if none are needed.
      *

@@ -9,10 +9,8 @@ import java.util.Optional;
  * What marks an entry as a step, which parses, edits or drops records and can be limited to some.
  *
  * @param operator for a step that runs in file receivers: their new operator, as a list element
- * @param findsDottedKeys whether {@code a.b.c} also names {@code c} inside {@code a.b}; false for
- *     the steps of release 0.5.0, which {@code myrctl fix} has to recognize
  */
-public record ProcessingStep(Stage stage, Optional<String> operator, boolean findsDottedKeys) {
+public record ProcessingStep(Stage stage, Optional<String> operator) {
     public static final Parameter SOURCE =
             limit(
                     "source",

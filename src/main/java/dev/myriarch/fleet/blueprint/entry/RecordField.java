@@ -32,10 +32,6 @@ public record RecordField(String name) {
             return quote(keys.getLast());
         }
 
-        boolean hasDottedKeyInPath() {
-            return keys.size() > 1 && keys.stream().anyMatch(key -> key.contains("."));
-        }
-
         /** Starts a condition, because OTTL fails on a key of something that is no map. */
         String guard() {
             StringBuilder guard = new StringBuilder();

@@ -19,7 +19,6 @@ public final class StepTemplate {
     private static final Pattern OF = Pattern.compile("<of (\\w++)>");
 
     private final Map<String, Value> values;
-    private final boolean findsDottedKeys;
     private final String limit;
 
     /**
@@ -28,7 +27,6 @@ public final class StepTemplate {
     public StepTemplate(
             CatalogueEntry entry, Map<String, Value> values, Optional<String> fromSource) {
         this.values = Map.copyOf(values);
-        this.findsDottedKeys = entry.step().map(ProcessingStep::findsDottedKeys).orElse(true);
         Optional<String> where =
                 Optional.of(ParameterValues.text(values, ProcessingStep.WHERE.name()))
                         .filter(each -> !each.isEmpty())
@@ -77,9 +75,7 @@ public final class StepTemplate {
     }
 
     private Stream<Location> locations(String name, List<String> places) {
-        return places.stream()
-                .flatMap(place -> in(place, new RecordField(name)).stream())
-                .filter(each -> findsDottedKeys || !each.hasDottedKeyInPath());
+        return places.stream().flatMap(place -> in(place, new RecordField(name)).stream());
     }
 
     private static List<Location> in(String place, RecordField field) {

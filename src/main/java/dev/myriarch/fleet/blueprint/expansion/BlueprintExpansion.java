@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -31,6 +32,7 @@ final class BlueprintExpansion {
     private static final Pattern PIPELINE_ID =
             Pattern.compile("(logs|metrics|traces)(/[\\w-]{1,100})?");
 
+    private final Function<Reference, EntryInstance> instances;
     private final Blueprint written;
     private final List<Blueprint> parents;
     private final List<BlueprintParameter> parameters;
@@ -47,7 +49,8 @@ final class BlueprintExpansion {
 
     private final Set<ComponentId> generated = new HashSet<>();
 
-    BlueprintExpansion(Chain chain) {
+    BlueprintExpansion(Chain chain, Function<Reference, EntryInstance> instances) {
+        this.instances = instances;
         this.written = chain.leaf();
         this.parents = chain.layers().subList(0, chain.layers().size() - 1);
         this.parameters = new ArrayList<>(written.parameters());
@@ -127,7 +130,7 @@ final class BlueprintExpansion {
             return Optional.of(
                     taken(reference, namesake.role().text(), namesake.name(), namesake.origin()));
         }
-        EntryInstance instance = EntryInstance.of(reference);
+        EntryInstance instance = instances.apply(reference);
         var outline = new BlueprintOutline(layers());
         Map<String, Condition> pipelines;
         try {

@@ -32,7 +32,7 @@ public record ComponentId(ComponentKind kind, String id) {
     }
 
     /** The IDs that the component can have in an instance. */
-    List<String> choices(EntryInstance instance) {
+    public List<String> choices(EntryInstance instance) {
         if (instance.counts() && List.of("batch", "queue_batch").contains(type())) {
             return List.of("batch" + suffix(), instance.queueBatchId());
         }

@@ -78,12 +78,7 @@ public final class EntryPlanner {
                             .toList();
             writer.addFragment(option.name(), condition(option.when()), settings, extensions);
         }
-        boolean addsState =
-                configuration
-                        .state()
-                        .map(this::condition)
-                        .map(this::addStateDirectory)
-                        .orElse(false);
+        boolean addsState = configuration.state().map(this::addStateDirectory).orElse(false);
         notes.addAll(masking.notes());
         step.writeSources(writer);
         return new Expansion(
@@ -152,19 +147,20 @@ public final class EntryPlanner {
     }
 
     /** A definition that the user wrote or edited stays, because stored data is where it says. */
-    private boolean addStateDirectory(Condition needed) {
+    private boolean addStateDirectory(CatalogueEntry.Option state) {
+        Condition needed = condition(state.when());
         String id = SharedConfig.STATE_EXTENSION;
         Condition defined = outline.keys("extensions").getOrDefault(id, Condition.NEVER);
         if (defined.equals(Condition.ALWAYS)) {
             return false;
         }
-        Value standard = read(SharedConfig.STATE).at("extensions").at(id);
+        Value standard = read(state.config()).at("extensions").at(id);
         Condition when =
                 defined.isPossible()
                         ? needed.unless(
                                 outline.writes(each -> !each.equals(standard), "extensions", id))
                         : needed;
-        writer.addFragment("state", when, SharedConfig.STATE, List.of(id));
+        writer.addFragment(state.name(), when, state.config(), List.of(id));
         if (!defined.isPossible()) {
             notes.add(
                     "the collector now needs a writable state directory. The installers and the"

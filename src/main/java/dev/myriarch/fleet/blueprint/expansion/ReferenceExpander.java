@@ -7,10 +7,21 @@ import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Reference;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Expands the references of one revision, and limits their number. Confined to one library. */
 public final class ReferenceExpander implements BlueprintLibrary.Expander {
+    private final Function<Reference, EntryInstance> instances;
     private int inRevision;
+
+    /** Expands with the bundled catalogue. */
+    public ReferenceExpander() {
+        this(EntryInstance::of);
+    }
+
+    public ReferenceExpander(Function<Reference, EntryInstance> instances) {
+        this.instances = instances;
+    }
 
     @Override
     public Optional<Blueprint> expand(Chain chain, List<Finding> findings) {
@@ -35,6 +46,6 @@ public final class ReferenceExpander implements BlueprintLibrary.Expander {
                                             .formatted(Reference.MAX_PER_REVISION)));
             return Optional.empty();
         }
-        return new BlueprintExpansion(chain).expand(findings);
+        return new BlueprintExpansion(chain, instances).expand(findings);
     }
 }

@@ -76,6 +76,12 @@ public final class Snapshot {
      * @param objects in file order
      */
     public Snapshot(String revision, List<RepositoryObject> objects) {
+        this(revision, objects, new ReferenceExpander());
+    }
+
+    /** A revision whose references expand in another way than this release's. */
+    public Snapshot(
+            String revision, List<RepositoryObject> objects, BlueprintLibrary.Expander expander) {
         this.revision = revision;
         this.objects = List.copyOf(objects);
         this.boundaries = of(Boundary.class);
@@ -107,7 +113,7 @@ public final class Snapshot {
         this.blueprints =
                 new BlueprintLibrary(
                         of(BlueprintObject.class).stream().map(BlueprintObject::blueprint).toList(),
-                        new ReferenceExpander());
+                        expander);
         this.renderer = new Renderer(blueprints, fleets.size());
         this.publicUrl = SelfTelemetry.PLACEHOLDER_URL;
         this.secrets = new Lazy<>(() -> new RepositorySecrets(this.objects, blueprints));

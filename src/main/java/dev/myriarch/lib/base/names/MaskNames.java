@@ -1,7 +1,5 @@
 package dev.myriarch.lib.base.names;
 
-import java.util.List;
-
 /** What the catalogue's masking writes, and by which validation and {@code fix} recognize it. */
 public final class MaskNames {
     /** The attribute of a record whose values were withheld. */
@@ -20,13 +18,6 @@ public final class MaskNames {
     /** Matches a key of JSON with its closing quote, so a masked line is no JSON any more. */
     public static final String BREAKS_JSON =
             "(?i)(password|passwd|secret|token|api[_-]?key)[\"']?\\s*[=:]\\s*(\"[^\"]*\"|[^\\s&,;]+)";
-
-    /** The default of textPatterns in remove-secrets up to release 0.5.0. */
-    public static final List<String> RELEASED_TEXT_PATTERNS =
-            List.of(
-                    BREAKS_JSON,
-                    "(?i)\\bbearer\\s+[\\w.~+/=-]{8,}",
-                    "\\b(AKIA|ASIA)[0-9A-Z]{16}\\b");
 
     private MaskNames() {}
 }

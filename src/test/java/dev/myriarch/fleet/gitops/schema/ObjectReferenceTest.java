@@ -37,6 +37,7 @@ final class ObjectReferenceTest {
                     "ambiguous_value",
                     "unknown_time_zone",
                     "step_outdated",
+                    "pasted_entry",
                     "step_field_prefix",
                     "unknown_api_version",
                     "unknown_kind",
