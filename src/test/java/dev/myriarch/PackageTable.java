@@ -170,6 +170,8 @@ final class PackageTable {
                         "gitops.api",
                         "gitops",
                         "blueprint: shows blueprints, and where a fleet begins",
+                        "blueprint.entry: an argument is redacted as the parameter that it sets",
+                        "template: the conditions of fragments",
                         "yaml: shows the spec of a blueprint",
                         "redaction: no secrets in defaults of parameters"),
                 core(
@@ -264,6 +266,7 @@ final class PackageTable {
                         "audit: what operators do is recorded with the change",
                         "blueprint: a policy says where it begins",
                         "blueprint.entry: writes the arguments of a changed step",
+                        "redaction: no secrets in the arguments of a changed source or destination",
                         "blueprint.render: a fleet's self-telemetry has the interval of the data flow check",
                         "dataflow: each wave is checked against it",
                         "blueprint.collector: recognizes masking, and a renamed component continues the series of its old name",

@@ -135,24 +135,20 @@ final class BlueprintBodies {
     }
 
     static List<BlueprintLayerDto> layers(Snapshot snapshot, Chain chain) {
-        return chain.layers().stream()
-                .map(layer ->
-                        new BlueprintLayerDto(
-                                layer.name(),
-                                fragments(snapshot, layer),
-                                Optional.of(
-                                                layer.steps().stream()
-                                                        .map(step -> step(snapshot, step))
-                                                        .toList())
-                                        .filter(steps -> !steps.isEmpty()),
-                                Optional.of(
-                                                layer.references().stream()
-                                                        .map(each -> reference(snapshot, each))
-                                                        .toList())
-                                        .filter(references -> !references.isEmpty()),
-                                layer.remove(),
-                                source(snapshot, layer.origin())))
-                .toList();
+        return chain.layers().stream().map(layer -> layer(snapshot, layer)).toList();
+    }
+
+    private static BlueprintLayerDto layer(Snapshot snapshot, Blueprint layer) {
+        List<BlueprintStepDto> steps =
+                layer.steps().stream().map(each -> step(snapshot, each)).toList();
+        List<BlueprintReferenceDto> references =
+                layer.references().stream().map(each -> reference(snapshot, each)).toList();
+        return BlueprintLayerDto.withName(layer.name())
+                .fragments(fragments(snapshot, layer))
+                .steps(Optional.of(steps).filter(_ -> !steps.isEmpty()))
+                .references(Optional.of(references).filter(_ -> !references.isEmpty()))
+                .remove(layer.remove())
+                .source(source(snapshot, layer.origin()));
     }
 
     private static BlueprintReferenceDto reference(Snapshot snapshot, Reference reference) {
