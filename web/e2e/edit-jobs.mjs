@@ -197,7 +197,10 @@ async function changeAndRemoveSavedDestinations() {
   const route = exporters.getByRole('listitem').filter({ hasText: 'OTLP over HTTP' });
   await route.locator('summary').press('Enter');
   await press('Settings', route);
-  assert.equal(await route.getByLabel('endpoint', { exact: true }).inputValue(), `${BACKEND}/second`);
+  assert.equal(
+    await route.getByLabel('endpoint', { exact: true }).inputValue(),
+    `${BACKEND}/second`,
+  );
   await route.getByRole('checkbox', { name: 'logs', exact: true, checked: true }).waitFor();
   await fill({ minSeverity: 'any', whenFull: 'block' }, route);
   await examine(page, 'edit-saved-destination');
