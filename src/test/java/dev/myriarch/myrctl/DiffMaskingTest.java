@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.json.Json;
@@ -66,6 +67,19 @@ final class DiffMaskingTest {
                     .containsSubsequence(steps, "endpoint: other.example")
                     .doesNotContain("replace_pattern");
         }
+    }
+
+    @Test
+    void addChangeDeclaresALossAlsoWithoutSelfTelemetry() throws IOException {
+        for (String side : List.of("a", "b")) {
+            starter(side, side.equals("a") ? "secrets,cards" : "cards");
+            Path fleet = folder.resolve(side + "/gitops/fleets/linux-hosts.yaml");
+            Files.writeString(fleet, Files.readString(fleet).replaceFirst("  selfTelemetry: .*\n", ""));
+        }
+
+        CommandRun run = CommandRun.in(folder.resolve("b"), "add", "change", "--base", "../a/gitops", "--dry-run");
+
+        assertThat(run.out()).as(run.transcript()).contains("{processor: transform/mask, signal: logs, effect: leavesPath}");
     }
 
     private String onTerminal(String command) {

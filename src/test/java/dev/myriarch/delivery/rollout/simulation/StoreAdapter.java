@@ -116,6 +116,14 @@ record StoreAdapter(World world) implements DecisionStore, RevertStore {
         return world.store().live().stream().map(KeptRollout::rollout).toList();
     }
 
+    Map<String, RolloutId> liveByFleet(RolloutKind kind) {
+        return live().stream().filter(each -> each.change().kind() == kind).collect(Collectors.toMap(each -> each.change().fleet(), Rollout::id));
+    }
+
+    List<RolloutTarget> targets(RolloutId id) {
+        return List.copyOf(world.store().find(id).orElseThrow().targets().values());
+    }
+
     Optional<Rollout> findLive(String fleet, RolloutKind kind) {
         return live(fleet, kind, world.surroundings()).map(RolloutView::rollout);
     }
