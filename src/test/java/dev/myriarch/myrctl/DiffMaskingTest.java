@@ -1,12 +1,12 @@
 package dev.myriarch.myrctl;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,12 +74,17 @@ final class DiffMaskingTest {
         for (String side : List.of("a", "b")) {
             starter(side, side.equals("a") ? "secrets,cards" : "cards");
             Path fleet = folder.resolve(side + "/gitops/fleets/linux-hosts.yaml");
-            Files.writeString(fleet, Files.readString(fleet).replaceFirst("  selfTelemetry: .*\n", ""));
+            Files.writeString(
+                    fleet, Files.readString(fleet).replaceFirst("  selfTelemetry: .*\n", ""));
         }
 
-        CommandRun run = CommandRun.in(folder.resolve("b"), "add", "change", "--base", "../a/gitops", "--dry-run");
+        CommandRun run =
+                CommandRun.in(
+                        folder.resolve("b"), "add", "change", "--base", "../a/gitops", "--dry-run");
 
-        assertThat(run.out()).as(run.transcript()).contains("{processor: transform/mask, signal: logs, effect: leavesPath}");
+        assertThat(run.out())
+                .as(run.transcript())
+                .contains("{processor: transform/mask, signal: logs, effect: leavesPath}");
     }
 
     private String onTerminal(String command) {

@@ -251,7 +251,9 @@ final class CommitActionsPgTest {
         String lacks = "masking missing: logs: mask does not find secrets";
         String bad = run("push pay.queue=v1; wait 8");
         run("push pay.mask=v-secrets; push pay.batch=v2; until pay-production.batch=v2; wait 3");
-myrctl(0, "commit undo %s --reason test --yes --allow-unmasked", bad); run("wait 3"); assertThat(world.pinned(FleetId.of("pay-production"))).isEmpty();
+        myrctl(0, "commit undo %s --reason test --yes --allow-unmasked", bad);
+        run("wait 3");
+        assertThat(world.pinned(FleetId.of("pay-production"))).isEmpty();
         assertThat(myrctl(0, "status pay-production")).contains(lacks);
 
         run("git-revert v1; wait 1");

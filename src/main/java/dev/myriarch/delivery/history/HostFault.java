@@ -81,7 +81,7 @@ public record HostFault(String error, List<String> hosts, int hostCount, Evidenc
 
     /** The worst first. */
     static List<CheckFinding> openFindings(Rollout rollout) {
-        return DataFlowNotes.measured(rollout).stream()
+        return DataFlowNotes.findings(rollout).stream()
                 .filter(CheckFinding::isOpen)
                 .sorted(CheckFinding.ORDER)
                 .toList();

@@ -16,9 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Plans and statuses name the masking that a fleet gains, loses and lacks. */
 final class MaskingServerTest {
     private static final String BLUEPRINT = "blueprints/linux-host.yaml";
-    
-
-    
 
     private static final String STEP =
             "  steps: {logs: [{use: mask@1, with: {find: [cards, emails]}}]}\n";
@@ -60,18 +57,20 @@ final class MaskingServerTest {
                     ApiClient.text(api.get("/rollouts?status=waiting_approval"), "items.0.id");
 
             fleet.edit(BLUEPRINT, "[cards, emails]", "[emails]");
-            
+
             String lost = "! linux-hosts: masking lost: logs: mask no longer finds cards\n";
             assertThat(fleet.myrctlOnTerminal("plan served/fleet").out())
                     .containsSubsequence("-   find: [cards, emails]\n+   find: [emails]\n", lost);
             CommandRun scripted = fleet.myrctl("plan served/fleet");
             assertThat(scripted.out())
                     .contains(
-                            "{processor: transform/mask, signal: logs, effect: leavesPath}", lost, "linux-hosts: the rollout starts paused");
+                            "{processor: transform/mask, signal: logs, effect: leavesPath}",
+                            lost,
+                            "linux-hosts: the rollout starts paused");
             assertThat(scripted.err()).isEqualTo(lost);
             assertThat(fleet.myrctl("plan served/fleet -o json").err()).isEqualTo(lost);
             fleet.edit(BLUEPRINT, "[emails]", "[cards, emails]");
-            
+
             assertThat(myrctl(fleet, "status")).doesNotContain("masking");
 
             assertThat(myrctl(fleet, "rollout rollback --dry-run " + rollout))

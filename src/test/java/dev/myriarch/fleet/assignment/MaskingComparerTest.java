@@ -2,13 +2,13 @@ package dev.myriarch.fleet.assignment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.testing.StepBlueprints;
 import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.masking.MaskingChange;
 import dev.myriarch.fleet.masking.MaskingDiff;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.testing.StepBlueprints;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,7 +26,9 @@ final class MaskingComparerTest implements RenderedConfigs {
         RenderResult.Rendered after = rendered("cards");
         MaskingDiff first = comparer.between(stored(before, 0), stored(after, 0));
 
-        assertThat(first.losses()).extracting(MaskingChange::text).containsExactly("logs: mask no longer finds secrets");
+        assertThat(first.losses())
+                .extracting(MaskingChange::text)
+                .containsExactly("logs: mask no longer finds secrets");
         for (int host = 1; host < 200; host++) {
             assertThat(comparer.between(stored(before, host), stored(after, host))).isSameAs(first);
         }
@@ -54,7 +56,9 @@ final class MaskingComparerTest implements RenderedConfigs {
     }
 
     private ConfigHash stored(RenderResult.Rendered config, int host) {
-        String text = new String(config.body(), StandardCharsets.UTF_8).replace("HOSTNAME", "host-" + host);
+        String text =
+                new String(config.body(), StandardCharsets.UTF_8)
+                        .replace("HOSTNAME", "host-" + host);
         var hash = new ConfigHash(Sha256.hex(text));
         bodies.put(hash, text.getBytes(StandardCharsets.UTF_8));
         steps.put(hash, ConfigSteps.of(config));

@@ -151,6 +151,7 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
             List<RolloutTarget> targets,
             Function<RolloutTarget, Map<String, Acceptance>> inherited) {
         List<MaskingFindings.Target> losing = new ArrayList<>();
+        Map<RolloutTarget.Refs, List<MaskingChange>> compared = new HashMap<>();
         for (RolloutTarget target : targets) {
             TargetStatus status = target.state().status();
             RolloutTarget.Refs refs = target.refs();
@@ -162,7 +163,13 @@ record MaskingReview(RolloutRunner.Stores stores, Snapshot active, Instant now) 
                 continue;
             }
             List<MaskingChange> losses =
-                    stores.masking().losses(new ConfigHash(refs.from()), new ConfigHash(refs.to()));
+                    compared.computeIfAbsent(
+                            refs,
+                            _ ->
+                                    stores.masking()
+                                            .losses(
+                                                    new ConfigHash(refs.from()),
+                                                    new ConfigHash(refs.to())));
             if (!losses.isEmpty()) {
                 losing.add(new MaskingFindings.Target(target, losses, inherited.apply(target)));
             }

@@ -117,7 +117,9 @@ record StoreAdapter(World world) implements DecisionStore, RevertStore {
     }
 
     Map<String, RolloutId> liveByFleet(RolloutKind kind) {
-        return live().stream().filter(each -> each.change().kind() == kind).collect(Collectors.toMap(each -> each.change().fleet(), Rollout::id));
+        return live().stream()
+                .filter(each -> each.change().kind() == kind)
+                .collect(Collectors.toMap(each -> each.change().fleet(), Rollout::id));
     }
 
     List<RolloutTarget> targets(RolloutId id) {
