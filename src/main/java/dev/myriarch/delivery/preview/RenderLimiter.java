@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.preview;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import dev.myriarch.lib.base.Bulkhead;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
@@ -25,6 +26,12 @@ public final class RenderLimiter {
     /** A request that has run for this long fails instead of planning the next fleet. */
     private static final Duration MAX_REQUEST_DURATION = Duration.ofSeconds(20);
 
+    /** What the renderings of all fleets share in {@link #takeShare}. */
+    private static final Duration SHARED_DURATION = Duration.ofSeconds(6);
+
+    /** The hosts that {@link #takeShare} allows however short the share is. */
+    private static final int MIN_HOSTS = 3;
+
     private final Bulkhead bulkhead = new Bulkhead(MAX_CONCURRENT, ACQUIRE_TIMEOUT);
     private final InstantSource clock;
 
@@ -40,6 +47,20 @@ public final class RenderLimiter {
         return bulkhead.take(() -> {
             Instant end = clock.instant().plus(MAX_DURATION);
             return rendering.apply(() -> clock.instant().isAfter(end));
+        });
+    }
+
+    /**
+     * For one of several fleets of an urgent action, whose answer must not take longer with more
+     * hosts. The rendering asks once for each host.
+     */
+    public <T> T takeShare(int fleets, Function<BooleanSupplier, T> rendering) {
+        return take(isOver -> {
+            Instant end = clock.instant().plus(SHARED_DURATION.dividedBy(fleets));
+            var hosts = new AtomicInteger();
+            return rendering.apply(() ->
+                    hosts.incrementAndGet() > MIN_HOSTS
+                            && (isOver.getAsBoolean() || clock.instant().isAfter(end)));
         });
     }
 

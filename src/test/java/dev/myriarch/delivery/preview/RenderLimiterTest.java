@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.preview;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,6 +23,28 @@ final class RenderLimiterTest {
         assertThat(planner.apply("a")).isEqualTo(11);
         assertThat(planner.apply("b")).isEqualTo(22);
         assertThatThrownBy(() -> planner.apply("c")).hasMessageContaining("before fleet c");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 5001", "4, 1501", "100, 61"})
+    void theFleetsOfAnUndoShareSixSecondsWhateverTheirSize(int fleets, int hostsOfEach) {
+        var millis = new AtomicLong();
+        var shared = new RenderLimiter(() -> Instant.ofEpochMilli(millis.get()));
+        Function<String, Long> planner =
+                shared.acrossFleets(_ ->
+                        shared.takeShare(
+                                fleets,
+                                isOver -> {
+                                    long hosts = 0;
+                                    for (; !isOver.getAsBoolean(); hosts++) {
+                                        millis.incrementAndGet();
+                                    }
+                                    return hosts;
+                                }));
+
+        for (int fleet = 0; fleet < fleets; fleet++) {
+            assertThat(planner.apply("f" + fleet)).isEqualTo(hostsOfEach);
+        }
     }
 
     @Test

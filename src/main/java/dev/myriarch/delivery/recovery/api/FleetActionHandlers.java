@@ -1,8 +1,9 @@
 package dev.myriarch.delivery.recovery.api;
 
+import java.util.function.BiFunction;
 import dev.myriarch.delivery.history.UndoReason;
 import dev.myriarch.delivery.preview.RenderLimiter;
-import dev.myriarch.delivery.promotion.controller.WithdrawnPromotions;
+import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.delivery.recovery.EarlierRevision;
 import dev.myriarch.delivery.recovery.FleetContext;
 import dev.myriarch.delivery.recovery.FleetRestarts;
@@ -55,15 +56,18 @@ public final class FleetActionHandlers {
     private final FleetContext context;
     private final FleetReverts reverts;
     private final PinPlanner planner;
-    private final WithdrawnPromotions withdrawals;
+    private final BiFunction<AssignmentHistory, String, Optional<String>> withdrawals;
     private final RevertBodies bodies;
     private final RenderLimiter renderings;
     private final BooleanSupplier readOnly;
 
+    /**
+     * @param withdrawals gives the upstream fleet whose failure would withdraw a fleet's promotion after an unpin
+     */
     public FleetActionHandlers(
             ActiveSnapshot snapshot,
             ActionPlanner planner,
-            WithdrawnPromotions withdrawals,
+            BiFunction<AssignmentHistory, String, Optional<String>> withdrawals,
             RevertBodies bodies,
             RenderLimiter renderings) {
         this.snapshot = snapshot;
@@ -185,8 +189,7 @@ public final class FleetActionHandlers {
     }
 
     private Optional<String> unpinRefusal(RequestedFleet found) {
-        return withdrawals
-                .causeAfterUnpin(context.revisions().before(found.active()), found.name())
+        return withdrawals.apply(context.revisions().before(found.active()), found.name())
                 .map(upstream ->
                         "fleet %s has an open failure, so fleet %s would get an earlier revision than its promoted one; fix or accept that failure first"
                                 .formatted(upstream, found.name()));

@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 
 /** Plans the revert that pins a fleet, and the unpin. Thread-safe. */
 public record PinPlanner(ActionPlanner planner) {
-    private static final int MAX_COMPARED_CHANGES = 10;
+    private static final int MAX_COMPARED_CHANGES = 3;
 
     /**
      * @param revert must have a target
