@@ -159,7 +159,8 @@ final class CommitActionsPgTest {
         run("wait 2; git-revert v1; wait 2; expect pay-staging.batch=v0");
 
         assertThat(world.pinned(FleetId.of("pay-staging"))).isEmpty();
-        assertThat(myrctl(0, "status pay-staging")).containsPattern("Held: +\"pay.batch=v2-rejected\"");
+        assertThat(myrctl(0, "status pay-staging"))
+                .containsPattern("Held: +\"pay.batch=v2-rejected\"");
     }
 
     @Test

@@ -129,7 +129,8 @@ final class RecoveryWiring {
                         (id, request) -> runner.act(id, request, ActionPrecondition.NONE));
         handlers.putAll(promotions.handlers());
         handlers.putAll(
-                new FleetActionHandlers(snapshot, planner, withdrawals::causeAfterUnpin, bodies, renderings)
+                new FleetActionHandlers(
+                                snapshot, planner, withdrawals::causeAfterUnpin, bodies, renderings)
                         .handlers());
         handlers.putAll(
                 new CommitActionHandlers(

@@ -1,12 +1,12 @@
 package dev.myriarch.delivery.preview;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import dev.myriarch.lib.base.Bulkhead;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 

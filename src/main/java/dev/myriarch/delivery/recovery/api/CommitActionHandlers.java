@@ -89,7 +89,10 @@ public record CommitActionHandlers(
         Function<PromotionChoice, Optional<String>> refusals =
                 choice -> runner.promotions().bodies().refusal(choice, found.in(fleet).refusals());
         return switch (verb) {
-            case UNDO -> renderings.takeShare(found.fleets().size(), isOver -> undo.plan(active, commit, fleet, isExpedited, isOver));
+            case UNDO ->
+                    renderings.takeShare(
+                            found.fleets().size(),
+                            isOver -> undo.plan(active, commit, fleet, isExpedited, isOver));
             case ACCEPT -> runner.acceptance().plan(active, commit, fleet, found.caller().fleets());
             case PROMOTE ->
                     renderings.take(

@@ -1,9 +1,7 @@
 package dev.myriarch.delivery.recovery.api;
 
-import java.util.function.BiFunction;
 import dev.myriarch.delivery.history.UndoReason;
 import dev.myriarch.delivery.preview.RenderLimiter;
-import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.delivery.recovery.EarlierRevision;
 import dev.myriarch.delivery.recovery.FleetContext;
 import dev.myriarch.delivery.recovery.FleetRestarts;
@@ -14,6 +12,7 @@ import dev.myriarch.delivery.recovery.plan.ActionPlanner;
 import dev.myriarch.delivery.recovery.plan.PinPlanner;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.lib.base.ErrorCode;
@@ -39,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -62,7 +62,8 @@ public final class FleetActionHandlers {
     private final BooleanSupplier readOnly;
 
     /**
-     * @param withdrawals gives the upstream fleet whose failure would withdraw a fleet's promotion after an unpin
+     * @param withdrawals gives the upstream fleet whose failure would withdraw a fleet's promotion
+     *     after an unpin
      */
     public FleetActionHandlers(
             ActiveSnapshot snapshot,
@@ -189,7 +190,8 @@ public final class FleetActionHandlers {
     }
 
     private Optional<String> unpinRefusal(RequestedFleet found) {
-        return withdrawals.apply(context.revisions().before(found.active()), found.name())
+        return withdrawals
+                .apply(context.revisions().before(found.active()), found.name())
                 .map(upstream ->
                         "fleet %s has an open failure, so fleet %s would get an earlier revision than its promoted one; fix or accept that failure first"
                                 .formatted(upstream, found.name()));
