@@ -155,12 +155,13 @@ public final class Previewer {
                                                     fleet,
                                                     AssignmentDryRun.context(candidate, agent)));
                         });
+        HoldGuard holds = HoldGuard.of(dryRun.holds().with(results.texts()), rollouts.store(), candidate);
         List<FleetChange> fleets = new ArrayList<>();
         results.fleets()
                 .forEach((name, members) ->
                         candidate
                                 .fleet(name)
-                                .flatMap(fleet -> change(candidate, fleet, members, results, pins))
+                                .flatMap(fleet -> change(holds, fleet, members, results, pins))
                                 .ifPresent(fleets::add));
         return new Preview(
                 MassRemoval.objection(active.get(), candidate, _ -> results.moves())
@@ -216,7 +217,7 @@ public final class Previewer {
 
     /** Empty when nothing changes in the fleet. */
     private Optional<FleetChange> change(
-            Snapshot candidate,
+            HoldGuard holds,
             Fleet fleet,
             Members members,
             DryRunResults results,
@@ -227,7 +228,7 @@ public final class Previewer {
         FleetRollout rollout =
                 members.touched().isEmpty()
                         ? new FleetRollout(List.of(), 0, Optional.empty())
-                        : rollout(candidate, fleet, members, results.texts());
+                        : rollout(holds, fleet, members, results.texts());
         Optional<VersionChange> version =
                 members.version()
                         .map(to ->
@@ -250,7 +251,8 @@ public final class Previewer {
     }
 
     private FleetRollout rollout(
-            Snapshot candidate, Fleet fleet, Members members, Map<ConfigHash, byte[]> texts) {
+            HoldGuard holds, Fleet fleet, Members members, Map<ConfigHash, byte[]> texts) {
+Snapshot candidate = holds.evaluated();
         PolicySnapshot policy =
                 PolicySnapshot.of(
                         candidate,
@@ -285,7 +287,7 @@ public final class Previewer {
                         new RolloutId(newId.get()),
                         dryRun.stopped(candidate, fleet.name(), assigned),
                         canaries,
-                        HoldGuard.of(dryRun.holds().with(texts), rollouts.store(), candidate)),
+                        holds),
                 members.touched(),
                 members.due(),
                 rollouts.views().candidates(fleet.name(), policy, members.touched().keySet()),

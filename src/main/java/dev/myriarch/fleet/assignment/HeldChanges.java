@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.assignment;
 
+import java.util.stream.Collectors;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.assignment.HoldComparison.Config;
@@ -89,7 +90,7 @@ public final class HeldChanges {
         return compare(evaluated, store().open(), fleet, moves, extent);
     }
 
-    /** The same for these holds, which need not be stored yet. */
+    /** The same for a list of all open holds that includes some which are not stored yet. */
     public List<Held> compare(
             Snapshot evaluated,
             List<ChangeHold> holds,
@@ -100,9 +101,10 @@ public final class HeldChanges {
         moves.stream()
                 .filter(move -> !move.running().equals(Optional.of(move.next())))
                 .forEach(move -> changing.put(move.agent(), move));
-        if (changing.isEmpty()) {
+        if (changing.isEmpty() || holds.isEmpty()) {
             return List.of();
         }
+        revisions.keepParsed(holds);
         Function<Agent, Optional<Next>> next =
                 agent ->
                         Optional.ofNullable(changing.get(agent.id()))
@@ -135,8 +137,13 @@ public final class HeldChanges {
                                                         fleet.name(), _ -> history.followed(fleet))
                                                 .map(source -> rendered(fleet, source, agent))
                                                 .orElseGet(() -> none.apply(fleet)));
-        return search(history, holds, () -> members(history, holds), next, Extent.ANY).stream()
-                .flatMap(search -> search.result(true).or(search::withoutHosts).stream())
+        Map<Boolean, List<ChangeHold>> byAnyChange =
+                holds.stream().collect(Collectors.groupingBy(hold -> hold.subject() instanceof ChangeHold.AnyChange));
+        List<ChangeHold> compared = byAnyChange.getOrDefault(false, List.of());
+        return Stream.concat(
+                        byAnyChange.getOrDefault(true, List.of()).stream().map(hold -> new Held(hold, Set.of(), List.of())),
+                        search(history, compared, () -> members(history, compared), next, Extent.ANY).stream()
+                                .flatMap(search -> search.result(true).or(search::withoutHosts).stream()))
                 .toList();
     }
 

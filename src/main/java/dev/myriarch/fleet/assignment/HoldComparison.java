@@ -27,7 +27,7 @@ final class HoldComparison {
     private final FleetRenderer renderer;
     private final RenderedConfigs configs;
     private final Optional<FleetSource> stopped;
-    private final Optional<FleetSource> good;
+    private final Supplier<Optional<FleetSource>> good;
     private final Supplier<Map<AgentId, ChangeHoldStore.Target>> targets;
     private final BoundedCache<ConfigHash, Value> trees = BoundedCache.lru(MAX_TREES);
     private final Map<List<Object>, List<String>> results = new HashMap<>();
@@ -67,15 +67,14 @@ final class HoldComparison {
         this.configs = configs;
         Optional<FleetSource> declared =
                 hold.subject().stoppedRevision().flatMap(each -> source(history, hold, each));
-        Optional<FleetSource> earlier =
-                hold.subject() instanceof ChangeHold.Revisions each
-                        ? source(history, hold, each.lastGood())
-                        : Optional.empty();
         // Hosts that came later need their entries of the present inventory.
         Snapshot now = history.evaluated();
         Snapshot then = declared.map(FleetSource::revision).orElse(now);
         stopped = declared.map(each -> each.pinned(now, then, hold.stop().at()));
-        good = earlier.map(each -> each.pinned(now, then, hold.stop().at()));
+        good = new Lazy<>(() ->
+                hold.subject() instanceof ChangeHold.Revisions both
+                        ? source(history, hold, both.lastGood()).map(each -> each.pinned(now, then, hold.stop().at()))
+                        : Optional.empty());
         targets = new Lazy<>(() -> hold.stop().rollout().map(store::targets).orElse(Map.of()));
     }
 
@@ -107,17 +106,28 @@ final class HoldComparison {
      */
     Optional<HostChange> changeOf(Agent agent, String fleet) {
         if (hold.subject() instanceof ChangeHold.Rendering) {
-            return Optional.ofNullable(targets().get(agent.id()))
-                    .map(target ->
-                            new HostChange(
-                                    target.before().map(hash -> Config.stored(hash, configs)),
-                                    Config.stored(new ConfigHash(target.to()), configs)));
+            return ofTarget(agent);
         }
-        return good.isPresent()
+        // A rollout also changes hosts for which both revisions are equal, as after an upgrade.
+        return rendered(agent, fleet)
+                .map(change -> change.isNone() && hold.stop().kind() != ChangeHold.Kind.UNDO ? ofTarget(agent).orElse(change) : change);
+    }
+
+    private Optional<HostChange> ofTarget(Agent agent) {
+        return Optional.ofNullable(targets().get(agent.id()))
+                .map(target ->
+                        new HostChange(
+                                target.before().map(hash -> Config.stored(hash, configs)),
+                                Config.stored(new ConfigHash(target.to()), configs)));
+    }
+
+    private Optional<HostChange> rendered(Agent agent, String fleet) {
+        Optional<FleetSource> earlier = good.get();
+        return earlier.isPresent()
                         && stopped.isPresent()
                         && renderer.renderAs(fleet, stopped.get(), agent)
                                 instanceof RenderResult.Rendered after
-                        && before(good.get(), stopped.get(), agent, fleet)
+                        && before(earlier.get(), stopped.get(), agent, fleet)
                                 instanceof RenderResult.Rendered before
                 ? Optional.of(new HostChange(Optional.of(Config.of(before)), Config.of(after)))
                 : Optional.empty();

@@ -1,5 +1,7 @@
 package dev.myriarch.fleet.assignment;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.parse.ParsedFileCache;
 import dev.myriarch.fleet.gitops.parse.RepositoryParser;
@@ -31,6 +33,7 @@ public final class RevisionCache {
     private static final Duration MAX_AGE = Duration.ofSeconds(1);
 
     private static final int MAX_CACHED = 16;
+    private static final int MAX_HELD = 64;
 
     private final RevisionStore store;
     private final InstantSource clock;
@@ -44,6 +47,7 @@ public final class RevisionCache {
     private volatile Optional<Map<String, Pin>> pins = Optional.empty();
     private volatile Optional<Cached> cached = Optional.empty();
 
+    private volatile Set<String> held = Set.of();
     private volatile Optional<CachedFleet> lastFleet = Optional.empty();
 
     private record CachedFleet(
@@ -74,6 +78,20 @@ public final class RevisionCache {
 
     public void invalidate() {
         changes.incrementAndGet();
+    }
+
+    /**
+     * Keeps the stopped revisions of the newest holds parsed. The rollout of any fleet asks each of
+     * them whether it selects a host.
+     */
+    void keepParsed(List<ChangeHold> open) {
+        held =
+                open.reversed().stream()
+                        .flatMap(hold -> hold.subject().stoppedRevision().stream())
+                        .map(ChangeHold.Revision::id)
+                        .distinct()
+                        .limit(MAX_HELD)
+                        .collect(Collectors.toUnmodifiableSet());
     }
 
     public RevisionStore store() {
@@ -139,7 +157,7 @@ public final class RevisionCache {
 
     private AssignmentHistory history(
             Snapshot evaluated, Supplier<RevisionStore.State> state, Map<String, Pin> known) {
-        Predicate<String> stays = revision -> isInUse(revision, evaluated);
+        Predicate<String> stays = revision -> held.contains(revision) || isInUse(revision, evaluated);
         return new AssignmentHistory(
                 evaluated,
                 known,

@@ -298,8 +298,9 @@ final class HoldsPgTest {
         assertThat(fleet.isPaused()).isTrue();
     }
 
-    @Test
-    void stoppedRolloutOfAnUpgradeHoldsWhatItsHostsGot() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void stoppedRolloutOfAnUpgradeHoldsWhatItsHostsGot(boolean hasCommitForOtherHosts) {
         fleet.start();
         // What an earlier renderer has offered for the same revision.
         sql(
@@ -313,10 +314,14 @@ final class HoldsPgTest {
                   SELECT encode(sha256(body || 'x'), 'hex') FROM rendered_configs WHERE hash = desired_config_hash)
                 """);
         fleet.hosts.forEach(fleet.database::applied);
+        if (hasCommitForOtherHosts) {
+            fleet.inventory.put(9, "elsewhere");
+            fleet.commit();
+        }
         fleet.run();
         fleet.act(OperatorAction.ROLLBACK);
         fleet.settle();
-        assertThat(fleet.hold().subject()).isInstanceOf(ChangeHold.Rendering.class);
+        assertThat(fleet.hold().subject() instanceof ChangeHold.Revisions).isEqualTo(hasCommitForOtherHosts);
 
         commitUnrelated();
         assertThat(fleet.sites()).containsOnly("older");
