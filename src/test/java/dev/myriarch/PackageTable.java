@@ -181,12 +181,16 @@ final class PackageTable {
                 core(
                         "assignment",
                         "masking, dataflow: a move that loses masking waits for a rollout",
-                        "agent.drift: another spelling of a reverted value is no fix",
+                        "assignment.settings: what is left of a held or undone change",
                         "gitops.model, gitops.parse, gitops.sync: fleets and inventory of the active snapshot",
                         "blueprint, blueprint.collector, blueprint.render: renders the configuration",
                         "agent: the agent that is assigned",
                         "redaction: a finding quotes the configuration",
                         "audit: a pin is recorded with its change"),
+                core(
+                        "assignment.settings",
+                        "agent.drift: another spelling of a reverted value is no fix",
+                        "blueprint.collector: a component can have two names"),
                 api(
                         "assignment.api",
                         "assignment",

@@ -155,7 +155,8 @@ public final class Previewer {
                                                     fleet,
                                                     AssignmentDryRun.context(candidate, agent)));
                         });
-        HoldGuard holds = HoldGuard.of(dryRun.holds().with(results.texts()), rollouts.store(), candidate);
+        HoldGuard holds =
+                HoldGuard.of(dryRun.holds().with(results.texts()), rollouts.store(), candidate);
         List<FleetChange> fleets = new ArrayList<>();
         results.fleets()
                 .forEach((name, members) ->
@@ -252,7 +253,7 @@ public final class Previewer {
 
     private FleetRollout rollout(
             HoldGuard holds, Fleet fleet, Members members, Map<ConfigHash, byte[]> texts) {
-Snapshot candidate = holds.evaluated();
+        Snapshot candidate = holds.evaluated();
         PolicySnapshot policy =
                 PolicySnapshot.of(
                         candidate,

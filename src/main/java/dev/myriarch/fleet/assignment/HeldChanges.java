@@ -1,6 +1,5 @@
 package dev.myriarch.fleet.assignment;
 
-import java.util.stream.Collectors;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.assignment.HoldComparison.Config;
@@ -25,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -138,12 +138,23 @@ public final class HeldChanges {
                                                 .map(source -> rendered(fleet, source, agent))
                                                 .orElseGet(() -> none.apply(fleet)));
         Map<Boolean, List<ChangeHold>> byAnyChange =
-                holds.stream().collect(Collectors.groupingBy(hold -> hold.subject() instanceof ChangeHold.AnyChange));
+                holds.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        hold -> hold.subject() instanceof ChangeHold.AnyChange));
         List<ChangeHold> compared = byAnyChange.getOrDefault(false, List.of());
         return Stream.concat(
-                        byAnyChange.getOrDefault(true, List.of()).stream().map(hold -> new Held(hold, Set.of(), List.of())),
-                        search(history, compared, () -> members(history, compared), next, Extent.ANY).stream()
-                                .flatMap(search -> search.result(true).or(search::withoutHosts).stream()))
+                        byAnyChange.getOrDefault(true, List.of()).stream()
+                                .map(hold -> new Held(hold, Set.of(), List.of())),
+                        search(
+                                        history,
+                                        compared,
+                                        () -> members(history, compared),
+                                        next,
+                                        Extent.ANY)
+                                .stream()
+                                .flatMap(search ->
+                                        search.result(true).or(search::withoutHosts).stream()))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package dev.myriarch.fleet.assignment;
 
 import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.assignment.settings.RevertedSettings;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.FleetMatcher;
@@ -71,10 +72,12 @@ final class HoldComparison {
         Snapshot now = history.evaluated();
         Snapshot then = declared.map(FleetSource::revision).orElse(now);
         stopped = declared.map(each -> each.pinned(now, then, hold.stop().at()));
-        good = new Lazy<>(() ->
-                hold.subject() instanceof ChangeHold.Revisions both
-                        ? source(history, hold, both.lastGood()).map(each -> each.pinned(now, then, hold.stop().at()))
-                        : Optional.empty());
+        good =
+                new Lazy<>(() ->
+                        hold.subject() instanceof ChangeHold.Revisions both
+                                ? source(history, hold, both.lastGood())
+                                        .map(each -> each.pinned(now, then, hold.stop().at()))
+                                : Optional.empty());
         targets = new Lazy<>(() -> hold.stop().rollout().map(store::targets).orElse(Map.of()));
     }
 
@@ -110,7 +113,10 @@ final class HoldComparison {
         }
         // A rollout also changes hosts for which both revisions are equal, as after an upgrade.
         return rendered(agent, fleet)
-                .map(change -> change.isNone() && hold.stop().kind() != ChangeHold.Kind.UNDO ? ofTarget(agent).orElse(change) : change);
+                .map(change ->
+                        change.isNone() && hold.stop().kind() != ChangeHold.Kind.UNDO
+                                ? ofTarget(agent).orElse(change)
+                                : change);
     }
 
     private Optional<HostChange> ofTarget(Agent agent) {

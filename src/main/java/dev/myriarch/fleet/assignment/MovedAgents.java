@@ -3,6 +3,8 @@ package dev.myriarch.fleet.assignment;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.assignment.RevisionStore.ConfigOrigin;
+import dev.myriarch.fleet.assignment.settings.ConfigLeaf;
+import dev.myriarch.fleet.assignment.settings.RevertedSettings;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.BoundedCache;

@@ -1,6 +1,7 @@
 package dev.myriarch.fleet.assignment;
 
 import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.assignment.settings.RevertedSettings;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;

@@ -1,7 +1,5 @@
 package dev.myriarch.fleet.assignment;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.parse.ParsedFileCache;
 import dev.myriarch.fleet.gitops.parse.RepositoryParser;
@@ -16,11 +14,13 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -157,7 +157,8 @@ public final class RevisionCache {
 
     private AssignmentHistory history(
             Snapshot evaluated, Supplier<RevisionStore.State> state, Map<String, Pin> known) {
-        Predicate<String> stays = revision -> held.contains(revision) || isInUse(revision, evaluated);
+        Predicate<String> stays =
+                revision -> held.contains(revision) || isInUse(revision, evaluated);
         return new AssignmentHistory(
                 evaluated,
                 known,

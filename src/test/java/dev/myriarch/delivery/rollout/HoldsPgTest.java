@@ -321,7 +321,8 @@ final class HoldsPgTest {
         fleet.run();
         fleet.act(OperatorAction.ROLLBACK);
         fleet.settle();
-        assertThat(fleet.hold().subject() instanceof ChangeHold.Revisions).isEqualTo(hasCommitForOtherHosts);
+        assertThat(fleet.hold().subject() instanceof ChangeHold.Revisions)
+                .isEqualTo(hasCommitForOtherHosts);
 
         commitUnrelated();
         assertThat(fleet.sites()).containsOnly("older");

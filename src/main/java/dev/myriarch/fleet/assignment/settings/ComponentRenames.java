@@ -1,4 +1,4 @@
-package dev.myriarch.fleet.assignment;
+package dev.myriarch.fleet.assignment.settings;
 
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;

@@ -1,4 +1,4 @@
-package dev.myriarch.fleet.assignment;
+package dev.myriarch.fleet.assignment.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

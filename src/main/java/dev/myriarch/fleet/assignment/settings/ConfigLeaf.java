@@ -1,4 +1,4 @@
-package dev.myriarch.fleet.assignment;
+package dev.myriarch.fleet.assignment.settings;
 
 import dev.myriarch.lib.base.Value;
 import java.util.HashSet;
@@ -11,13 +11,13 @@ import java.util.stream.Stream;
  *
  * @param path keys only: the elements of a list have the list's path
  */
-record ConfigLeaf(List<String> path, Value value) {
-    ConfigLeaf {
+public record ConfigLeaf(List<String> path, Value value) {
+    public ConfigLeaf {
         path = List.copyOf(path);
     }
 
     /** The scalars and empty collections under the keys of a mapping. */
-    static Set<ConfigLeaf> below(Value mapping) {
+    public static Set<ConfigLeaf> below(Value mapping) {
         Set<ConfigLeaf> leaves = new HashSet<>();
         mapping.entriesOrEmpty().forEach((key, value) -> collect(List.of(key), value, leaves));
         return leaves;

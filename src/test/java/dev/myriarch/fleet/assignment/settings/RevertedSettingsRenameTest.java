@@ -1,6 +1,6 @@
-package dev.myriarch.fleet.assignment;
+package dev.myriarch.fleet.assignment.settings;
 
-import static dev.myriarch.fleet.assignment.RevertedSettingsTest.yaml;
+import static dev.myriarch.fleet.assignment.settings.RevertedSettingsTest.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.testing.Seeds;

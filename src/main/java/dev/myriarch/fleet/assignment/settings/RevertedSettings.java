@@ -1,7 +1,7 @@
-package dev.myriarch.fleet.assignment;
+package dev.myriarch.fleet.assignment.settings;
 
 import dev.myriarch.fleet.agent.drift.QuantityComparator;
-import dev.myriarch.fleet.assignment.ComponentRenames.Change;
+import dev.myriarch.fleet.assignment.settings.ComponentRenames.Change;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.lib.base.Value;
 import java.math.BigInteger;
@@ -25,7 +25,7 @@ public final class RevertedSettings {
     private RevertedSettings() {}
 
     /** Returns paths with keys joined by {@code ::}. They hold no values, so no secrets. */
-    static List<String> remaining(Value good, Value bad, Value later) {
+    public static List<String> remaining(Value good, Value bad, Value later) {
         if (good.equals(bad) || good.equals(later)) {
             return List.of();
         }
