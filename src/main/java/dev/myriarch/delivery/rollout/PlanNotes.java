@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout;
 
+import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -9,7 +10,9 @@ import java.util.OptionalInt;
  *
  * @param previousRevision the last good one that the rollout replaces, to which the fleet can
  *     return
- * @param keptRevision see {@link KeptChangeNote}
+ * @param keptRevision an earlier one whose rollout succeeded on some agents and never completed. A
+ *     rollback leaves them on it unless it is held: they may be most of the fleet, and would all
+ *     restart at once because another change failed.
  * @param uncheckedWave needs an approval, because the change removes self-telemetry and alters a
  *     pipeline
  * @param carriedApprovalWave needs an approval, because its agents awaited one in an earlier
@@ -45,6 +48,13 @@ public record PlanNotes(
     public PlanNotes withNewReferences(List<NewReference> next) {
         return new PlanNotes(
                 previousRevision, keptRevision, uncheckedWave, carriedApprovalWave, next);
+    }
+
+    /** Empty if a rollback leaves no agent on an unfinished change. */
+    public Optional<String> keptText() {
+        return keptRevision.map(revision ->
+                "agents that succeeded in an earlier, unfinished rollout keep revision "
+                        + ShortRevision.of(revision));
     }
 
     /** The end of a sentence about the wave's approval; empty for any other wave. */

@@ -1,7 +1,6 @@
 package dev.myriarch.delivery.recovery.plan;
 
 import dev.myriarch.delivery.recovery.FleetDiff;
-import dev.myriarch.delivery.rollout.KeptChangeNote;
 import dev.myriarch.delivery.rollout.RollbackNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -85,7 +84,8 @@ public record RollbackPlanner(
                 previous.flatMap(each -> history.source(each, history.of(fleet).nameIn(each)));
         // After a replaced or aborted rollout, agents had something else than the last good
         // revision.
-        Optional<String> keptChange = KeptChangeNote.of(rollout).filter(_ -> scope.keepsRevision());
+        Optional<String> keptChange =
+                rollout.notes().plan().keptText().filter(_ -> scope.keepsRevision());
         Optional<String> to =
                 previous.filter(_ ->
                         keptChange.isEmpty()

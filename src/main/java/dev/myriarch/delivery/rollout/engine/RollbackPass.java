@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.engine;
 
-import dev.myriarch.delivery.rollout.KeptChangeNote;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.RollbackNotes;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -37,6 +36,9 @@ import java.util.Optional;
  * rollout that did not prove its change, gets its previous configuration or version.
  */
 public final class RollbackPass {
+
+    private static final String SKIPPED =
+            "agents without a known earlier configuration were skipped, and not rolled back; revert the change in Git";
 
     private RollbackPass() {}
 
@@ -122,10 +124,7 @@ public final class RollbackPass {
     private static void end(RolloutDraft draft, int lost) {
         Rollout rollout = draft.context().rollout();
         List<String> parts = new ArrayList<>(draft.notes().progress().rollback().texts(rollout));
-        parts.addFirst(
-                lost == 0
-                        ? KeptChangeNote.afterRollback(rollout, hasSkipped(draft))
-                        : lost + " agents could not be rolled back");
+        parts.addFirst(lost == 0 ? result(draft) : lost + " agents could not be rolled back");
         String text = String.join("; ", parts);
         if (lost == 0) {
             draft.set(RolloutStatus.ROLLED_BACK, "rolled_back", "info", text);
@@ -135,6 +134,23 @@ public final class RollbackPass {
             draft.set(RolloutStatus.FAILED, "failed", "error", text);
             draft.notify("rollout.failed", text);
         }
+    }
+
+    /** Of a rollback in which no target failed. */
+    private static String result(RolloutDraft draft) {
+        boolean hasSkipped = hasSkipped(draft);
+        String done =
+                draft.notes().progress().rollback().masked().isEmpty()
+                        ? "all agents of this rollout were rolled back"
+                        : "the rollback is incomplete";
+        return draft.notes()
+                .plan()
+                .keptText()
+                .map(kept ->
+                        "this change was rolled back, but "
+                                + kept
+                                + (hasSkipped ? "; " + SKIPPED : ""))
+                .orElse(hasSkipped ? SKIPPED : done);
     }
 
     /** The target as it is then; the same one while it cannot be rolled back yet. */

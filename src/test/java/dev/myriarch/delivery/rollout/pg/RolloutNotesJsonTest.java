@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.delivery.rollout.FleetNotes;
+import dev.myriarch.delivery.rollout.MaskingNotes;
 import dev.myriarch.delivery.rollout.NewReference;
 import dev.myriarch.delivery.rollout.OperatorOverride;
 import dev.myriarch.delivery.rollout.PauseNotes;
@@ -186,6 +187,9 @@ class RolloutNotesJsonTest {
                     .isEqualTo(mapping(stored).entries());
             keys.addAll(mapping(stored).entries().keySet());
         }
+        keys.addAll(RolloutNotesJson.write(withMaskingLoss()).entries().keySet());
+        assertThat(RolloutNotesJson.read(RolloutNotesJson.write(withMaskingLoss())))
+                .isEqualTo(withMaskingLoss());
         assertThat(RolloutNotesJson.Key.values()).allMatch(key -> keys.contains(key.stored));
     }
 
@@ -218,6 +222,26 @@ class RolloutNotesJsonTest {
     void aValueOfAnotherTypeIsAnErrorThatNamesItsKey() {
         assertThatThrownBy(() -> read("{\"previousRevision\": 7}"))
                 .hasMessageContaining("previousRevision");
+    }
+
+    /** A finding has its own codec, which decides the order of its keys. */
+    private static RolloutNotes withMaskingLoss() {
+        String finding =
+                """
+                {"code": "new_warning", "detail": "pipeline_changed:leaves_path", "severity": "pause", "text": "lost",
+                 "wave": 0, "since": "2027-01-02T03:04:05Z", "agents": 1}
+                """;
+        Value loss =
+                new Value.Mapping(
+                        Map.of("finding", Value.of(finding), "ids", Value.ofTexts(List.of("a"))));
+        RolloutNotes notes =
+                RolloutNotesJson.read(
+                        new Value.Mapping(
+                                Map.of("maskingLosses", new Value.Sequence(List.of(loss)))));
+        assertThat(notes.masking().losses())
+                .extracting(MaskingNotes.Loss::ids)
+                .containsExactly(Set.of("a"));
+        return notes;
     }
 
     private static RolloutNotes read(String stored) {
