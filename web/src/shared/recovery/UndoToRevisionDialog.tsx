@@ -60,7 +60,13 @@ export function UndoToRevisionDialog({
       send={(_, reason) =>
         post(
           '/fleets/{name}/actions/revert',
-          { to, reason, expedite, ...(plan?.planId && { planId: plan.planId }), ...unmaskedField(plan) },
+          {
+            to,
+            reason,
+            expedite,
+            ...(plan?.planId && { planId: plan.planId }),
+            ...unmaskedField(plan),
+          },
           { path: { name } },
         )
       }

@@ -225,7 +225,11 @@ it.each<[string, Action, object]>([
 });
 
 it.each<[string, Action, object]>([
-  [`/fleets/${STAGING}/revert-plan`, { kind: 'revert', fleet: STAGING }, { ...revertPlan(STAGING), plan: UNMASKS }],
+  [
+    `/fleets/${STAGING}/revert-plan`,
+    { kind: 'revert', fleet: STAGING },
+    { ...revertPlan(STAGING), plan: UNMASKS },
+  ],
   [`/fleets/${STAGING}/unpin-plan`, { kind: 'unpin', fleet: STAGING }, UNMASKS],
   [`/fleets/${PRODUCTION}/promotion-plan`, SKIP, { ...promotionPlan(PRODUCTION), plan: UNMASKS }],
 ])('sends the consent to what %s loses', async (path, action, plan) => {

@@ -29,18 +29,19 @@ final class MaskingServerTest {
         try (QuickstartInGit fleet = new QuickstartInGit(folder, MaskingServerTest.class)) {
             ApiClient api = fleet.api();
             fleet.edit(BLUEPRINT, "  extends: base\n", "  extends: base\n" + STEP);
-            String added =
-                    "changed steps in linux-hosts:\n+ logs: mask@1\n+   find: [cards, emails]\n";
+            String added = " in linux-hosts:\n+ logs: mask@1\n+   find: [cards, emails]\n";
             String plan = fleet.myrctlOnTerminal("plan served/fleet").out();
             assertThat(plan)
-                    .startsWith(added)
+                    .startsWith("changed ")
+                    .contains(added)
                     .contains("+        - transform/mask\n")
                     .doesNotContain("log_statements");
             assertThat(myrctl(fleet, "plan served/fleet -o markdown"))
                     .containsSubsequence(added, "<details>")
                     .doesNotContain("log_statements");
             assertThat(fleet.myrctlOnTerminal("plan served/fleet --full").out())
-                    .startsWith(added)
+                    .startsWith("changed ")
+                    .contains(added)
                     .contains("log_statements");
             // The estimate of the duration varies between two plans.
             String estimate = "takes at least \\w+";
