@@ -376,7 +376,9 @@ final class ChangeProblemPgTest {
         run("push pay.queue=v1; until pay-production.queue=v1; wait 3");
         String ran = world.git.head().sha();
         run("push pay.batch=v2");
-        var view = new HistoryReader.View(Optional.empty(), new HistoryStorePg(database).all());
+        var view =
+                new HistoryReader.View(
+                        Optional.empty(), new HistoryStorePg(database).all(), List.of());
 
         assertThat(notice(PromotionEvent.Type.HELD, ran, view).title())
                 .startsWith("Revision \"pay.queue=v1\"")

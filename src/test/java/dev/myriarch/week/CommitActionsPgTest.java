@@ -452,7 +452,7 @@ final class CommitActionsPgTest {
         var store = new HistoryStorePg(database);
         var labels = new RevisionLabels(store, new CommitHistoryPg(database));
         String recorded = run("push pay-production.queue=v1");
-        var outdated = new HistoryReader.View(Optional.empty(), store.all());
+        var outdated = new HistoryReader.View(Optional.empty(), store.all(), List.of());
         String unrecorded = run("commit pay-staging.queue=v2");
         run("push web.queue=v3");
         String head = world.git.head().sha();

@@ -32,10 +32,6 @@ public record HistoryReader(
             Optional<Snapshot> active,
             Map<String, FleetHistory> histories,
             List<HoldStatus> holds) {
-        public View(Optional<Snapshot> active, Map<String, FleetHistory> histories) {
-            this(active, histories, List.of());
-        }
-
         /** Without the hold after a restore, which needs nobody until it has paused a rollout. */
         public List<HoldStatus> holdsOf(String fleet) {
             return holds.stream()

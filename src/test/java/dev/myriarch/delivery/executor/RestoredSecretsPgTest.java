@@ -289,7 +289,7 @@ class RestoredSecretsPgTest {
     private void assertAwaitsApproval(int host) {
         assertThat(lab.status()).isEqualTo(RolloutStatus.WAITING_APPROVAL);
         assertThat(lab.offered(host)).isEmpty();
-        var view = new HistoryReader.View(Optional.empty(), Map.of());
+        var view = new HistoryReader.View(Optional.empty(), Map.of(), List.of());
         HistoryReason reason =
                 RolloutReasons.of(lab.all().getFirst(), Optional.empty(), view.of(fleet.name()))
                         .orElseThrow();

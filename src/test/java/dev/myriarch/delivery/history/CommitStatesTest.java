@@ -207,7 +207,7 @@ final class CommitStatesTest {
                         1,
                         false,
                         Optional.of(waits));
-        var view = new HistoryReader.View(Optional.empty(), Map.of("f", history()));
+        var view = new HistoryReader.View(Optional.empty(), Map.of("f", history()), List.of());
 
         assertThat(NextSteps.urgentFailure(view, FleetScope.EVERYTHING, "f", status))
                 .contains(failure);
@@ -257,7 +257,7 @@ final class CommitStatesTest {
                 HistoryAction.ofFleet(
                         HistoryAction.Kind.PROMOTE, "promote", "f", "--revision", "c0");
         return NextSteps.choose(
-                new HistoryReader.View(Optional.empty(), Map.of(fleet, history())),
+                new HistoryReader.View(Optional.empty(), Map.of(fleet, history()), List.of()),
                 FleetScope.EVERYTHING,
                 "f",
                 Code.PROMOTION.because("why").with(cause).withActions(List.of(promote)));
@@ -269,7 +269,7 @@ final class CommitStatesTest {
 
         NextStep step =
                 NextSteps.choose(
-                        new HistoryReader.View(Optional.empty(), Map.of()),
+                        new HistoryReader.View(Optional.empty(), Map.of(), List.of()),
                         FleetScope.EVERYTHING,
                         "f",
                         CatchUpReasons.configDiffers(agent));
@@ -283,7 +283,7 @@ final class CommitStatesTest {
     void aBridgeWithAnEditedConfigMapIsRestarted() {
         NextStep step =
                 NextSteps.choose(
-                        new HistoryReader.View(Optional.empty(), Map.of()),
+                        new HistoryReader.View(Optional.empty(), Map.of(), List.of()),
                         FleetScope.EVERYTHING,
                         "f",
                         CatchUpReasons.ofHost(HistoryStore.Lack.FOREIGN_CONFIG_MAP));
@@ -385,7 +385,7 @@ final class CommitStatesTest {
                 new HistoryReason.Cause(
                         detail, revision, "", List.of(), Optional.of(ROLLOUT), Optional.empty());
         return NextSteps.choose(
-                new HistoryReader.View(Optional.empty(), Map.of("f", history())),
+                new HistoryReader.View(Optional.empty(), Map.of("f", history()), List.of()),
                 FleetScope.EVERYTHING,
                 "f",
                 code.because("why").with(cause).with(Circumstances.of(facts)));

@@ -45,7 +45,7 @@ final class ExportStopsPgTest {
     }
 
     private List<StatusWarning> warnings(FleetScope scope) {
-        var view = new HistoryReader.View(fleet.snapshot().current(), Map.of());
+        var view = new HistoryReader.View(fleet.snapshot().current(), Map.of(), List.of());
         return stops.byFleet().getOrDefault("gateway", List.of()).stream()
                 .map(stop -> stops.warning(view, scope, "gateway", stop))
                 .toList();

@@ -32,6 +32,8 @@ public final class FailedExports {
                                 Optional.of(failure),
                                 List.of()));
         return new HistoryReader.View(
-                Optional.empty(), Map.of(fleet, FleetHistory.empty(fleet).with(List.of(entry))));
+                Optional.empty(),
+                Map.of(fleet, FleetHistory.empty(fleet).with(List.of(entry))),
+                List.of());
     }
 }

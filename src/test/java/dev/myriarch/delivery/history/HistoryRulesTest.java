@@ -156,7 +156,7 @@ final class HistoryRulesTest {
         decide(commit(), CURRENT);
         hold(Stage.Reason.NO_EVIDENCE, Stage.Qualifier.OUTAGE);
         HistoryReason reason = decide("r1", CURRENT).reason().orElseThrow();
-        var view = new HistoryReader.View(Optional.empty(), Map.of("f", history));
+        var view = new HistoryReader.View(Optional.empty(), Map.of("f", history), List.of());
         var own = new FleetScope(Optional.of(Set.of("f")), Optional.empty());
 
         assertThat(NextSteps.choose(view, FleetScope.EVERYTHING, "f", reason).text())

@@ -52,7 +52,7 @@ final class StatusWarningsPgTest {
                                     idle.rollouts(),
                                     idle.clock()));
             return warnings.ofFleets(
-                            new HistoryReader.View(Optional.empty(), Map.of()),
+                            new HistoryReader.View(Optional.empty(), Map.of(), List.of()),
                             FleetScope.EVERYTHING,
                             warnings.ofServer())
                     .apply(fleet);

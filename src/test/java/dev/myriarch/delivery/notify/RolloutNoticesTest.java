@@ -104,7 +104,7 @@ class RolloutNoticesTest {
                                 "it gets c0ffee",
                                 rollout(RolloutPurpose.CHANGE, TargetCounts.NONE),
                                 RolloutFailures.NONE,
-                                new HistoryReader.View(Optional.empty(), Map.of()),
+                                new HistoryReader.View(Optional.empty(), Map.of(), List.of()),
                                 List.of(
                                         new FleetCommit(
                                                 "0e1f2a3", "Edit", "Ann", "c0ffee", List.of())),
@@ -136,7 +136,8 @@ class RolloutNoticesTest {
                 Optional.empty(),
                 Map.of(
                         "linux",
-                        new FleetHistory("linux", "c0ffee", 1, List.of(entry), Map.of(), summary)));
+                        new FleetHistory("linux", "c0ffee", 1, List.of(entry), Map.of(), summary)),
+                List.of());
     }
 
     private static Map<String, String> facts(

@@ -64,7 +64,7 @@ import org.junit.jupiter.api.Test;
 /** What a channel hears of agents and rollouts in a real database. */
 class NotificationsPgTest {
     private static final HistoryReader.View NO_HISTORIES =
-            new HistoryReader.View(Optional.empty(), Map.of());
+            new HistoryReader.View(Optional.empty(), Map.of(), List.of());
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final Duration GRACE = Duration.ofMinutes(2);
 
