@@ -223,16 +223,18 @@ final class ActionOutputServerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"revert", "unpin"})
-    void anActionWithoutAPromptIsNotLimitedToItsPlan(String verb) throws IOException {
+    @CsvSource({"revert, false", "unpin, true"})
+    void withoutAPromptOnlyAnUnpinIsLimitedToItsPlan(String verb, boolean isLimited)
+            throws IOException {
         run(
                 "{\"to\": \"a\", \"planId\": \"1\", \"plan\": {\"planId\": \"1\"}}",
                 "{}",
                 "fleet " + verb + " web --reason test --yes");
 
         assertThat(bodies)
-                .anyMatch(each -> each.contains("reason"))
-                .noneMatch(each -> each.contains("planId"));
+                .filteredOn(each -> each.contains("reason"))
+                .singleElement()
+                .matches(each -> each.contains("planId") == isLimited);
     }
 
     @ParameterizedTest

@@ -15,6 +15,7 @@ import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.pg.RolloutCommitsPg;
@@ -155,6 +156,21 @@ final class HotfixPgTest {
             production("");
         } else {
             assertThat(lab.promote("r3", false).carried().getFirst().hasFailed()).isTrue();
+            lab.settle();
+            assertThat(lab.offered(2)).as("the hold of the revert").isEqualTo("b a a");
+            lab.database
+                    .replica()
+                    .act(
+                            lab.database
+                                    .rollouts()
+                                    .findLive("production", RolloutKind.CONFIG)
+                                    .orElseThrow()
+                                    .id(),
+                            new EngineEvent.Requested(
+                                    OperatorAction.RESUME,
+                                    new Person("user:1", Optional.empty()),
+                                    "wanted"),
+                            ActionPrecondition.NONE);
             lab.settle();
         }
         assertThat(Stages.waiting(lab.promotion("production"))).isEmpty();
