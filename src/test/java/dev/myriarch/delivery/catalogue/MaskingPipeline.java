@@ -160,7 +160,7 @@ record MaskingPipeline(
 
     /** Only a copy can be of remove-secrets, so its neighbours are copies too. */
     private void add(Path folder, String blueprint, List<String> words) {
-        if (mask.getFirst().equals("remove-secrets")) {
+        if (mask.contains("remove-secrets")) {
             PastedCopy.add(folder, blueprint, words.toArray(String[]::new));
             return;
         }

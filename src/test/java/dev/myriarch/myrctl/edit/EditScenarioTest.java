@@ -171,7 +171,7 @@ final class EditScenarioTest {
                             "transform/mask");
             assertThat(text(state, "preview.findings.0.text")).contains("no longer masked");
             Value plan = editor.post("save/plan");
-            assertThat(text(plan, "findings.0")).contains("transform/mask no longer masks");
+            assertThat(text(plan, "findings.0")).contains("mask no longer finds secrets");
             editor.post("save", "id", text(plan, "id"));
 
             // The removal is on disk now, but a commit that includes it still loses the masking.
