@@ -197,6 +197,8 @@ public final class FleetInDatabase implements AutoCloseable {
 
     /** The same with a database of its own choice in between. */
     public RolloutRunner replica(Database database) {
+        RevisionCache cache =
+                database.equals(database()) ? revisions : TestRevisions.cache(database, clock);
         return new RolloutRunner(
                 snapshot,
                 new RolloutRunner.Stores(
@@ -205,15 +207,16 @@ public final class FleetInDatabase implements AutoCloseable {
                                 database,
                                 AuditLogPg::new,
                                 transaction -> new KeyValueStorePg(transaction, clock)),
-                        rollouts(),
+                        new RolloutStorePg(database),
                         new CommitAuthorsPg(database, AuthorAliases.NONE),
                         new StoppedChanges(agents, revisions),
                         new MaskingComparer(new RenderedConfigStorePg(database)),
-                        new HeldChanges(agents, revisions, new RenderedConfigStorePg(database)),
+                        new HeldChanges(
+                                new AgentStorePg(database),
+                                cache,
+                                new RenderedConfigStorePg(database)),
                         new MovedAgents(agents, revisions, new RenderedConfigStorePg(database)),
-                        database.equals(database())
-                                ? revisions
-                                : TestRevisions.cache(database, clock),
+                        cache,
                         new KnownRejections(agents, new RenderedConfigStorePg(database))::of,
                         new Canaries(
                                 new RolloutViewsPg(database),

@@ -8,6 +8,7 @@ import dev.myriarch.fleet.assignment.RevisionStore;
 import dev.myriarch.fleet.assignment.TestRevisions;
 import dev.myriarch.testing.TestRepository;
 import dev.myriarch.testing.WatchedDatabase;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -50,8 +51,14 @@ class PlanCostPgTest {
                             (_, _) -> false,
                             _ -> {});
             assertThat(revisions.record(server.snapshot().current().orElseThrow())).isTrue();
-            server.replica(database).configPlans().plan();
-            return database.takeStatements();
+            List<String> statements = new ArrayList<>(database.takeStatements());
+            ConfigPlans plans = server.replica(database).configPlans();
+            // The first plan of a revision reviews the masking of each live rollout.
+            plans.plan();
+            database.takeStatements();
+            plans.plan();
+            statements.addAll(database.takeStatements());
+            return statements;
         }
     }
 
