@@ -94,7 +94,10 @@ final class HoldComparison {
     boolean covers(Agent agent, String fleet) {
         return ownFleets.computeIfAbsent(fleet, name -> history.of(name).wasNamed(hold.fleet()))
                 || agent.assignment().desiredFleet().equals(Optional.of(hold.fleet()))
-                || stopped.filter(each -> each.selects(agent)).isPresent();
+                || stopped.filter(each -> each.selects(agent)).isPresent()
+                // Only its targets can show that it has stopped matching, wherever they are now.
+                || (hold.subject() instanceof ChangeHold.Rendering
+                        && targets().containsKey(agent.id()));
     }
 
     /** The hosts that the stopped rollout changed, or was to change. */
