@@ -35,7 +35,7 @@ final class BacklogInvariant implements Invariant {
         Host host = delivery.host();
         if (delivery.backlog() > 0
                 && delivery.before().exporter().equals(delivery.offered().exporter())
-                && !delivery.changedKeys().contains("zone")
+                && Collections.disjoint(delivery.changedKeys(), Settings.ZONES)
                 && !exempt.contains(host.fleet)
                 && !isTakenBack(delivery)) {
             throw new Violation(

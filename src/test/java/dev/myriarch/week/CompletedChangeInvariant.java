@@ -129,9 +129,7 @@ final class CompletedChangeInvariant implements Invariant {
         }
         Settings kept = world.git.tree(revision).settings(host.fleet).on(host);
         for (String key : kept.keysThatDifferFrom(delivery.offered())) {
-            boolean loses =
-                    delivery.before().equals(Settings.NONE)
-                            || delivery.before().get(key).equals(kept.get(key));
+            boolean loses = delivery.isFirst() || delivery.before().get(key).equals(kept.get(key));
             if (loses
                     && askedFor(host.fleet, revision, key)
                             .noneMatch(each -> each.get(key).equals(delivery.offered().get(key)))

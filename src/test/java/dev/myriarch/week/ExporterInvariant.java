@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Invariant 14: an exporter that has never delivered reaches no more hosts than started together
+ * Invariant 13: an exporter that has never delivered reaches no more hosts than started together
  * with the first. The exemptions are those of the backlog rules: a fleet without self-telemetry, a
  * first configuration, the exporter that an operator has reverted to or overridden the wait for, a
  * rollback, and a commit that takes back an unfinished rollout. A host that was skipped when the
@@ -26,7 +26,7 @@ final class ExporterInvariant implements Invariant {
 
     @Override
     public int id() {
-        return 14;
+        return 13;
     }
 
     @Override
@@ -52,7 +52,7 @@ final class ExporterInvariant implements Invariant {
     public void check(World.Delivery delivery) {
         Host host = delivery.host();
         Settings exporter = delivery.offered().exporter();
-        if (delivery.before().equals(Settings.NONE)
+        if (delivery.isFirst()
                 || delivery.before().exporter().equals(exporter)
                 || chosen.contains(new Choice(host.fleet, exporter))
                 || world.hosts(host.fleet).stream()
@@ -67,7 +67,7 @@ final class ExporterInvariant implements Invariant {
                     && wasChangedTo(exporter, first)
                     && !catchesUp(host, exporter)) {
                 throw new Violation(
-                        14,
+                        13,
                         "unproven exporter spreads",
                         "%s got the exporter %s, which has delivered nothing on %s"
                                 .formatted(host.name(), exporter, first.name()));
@@ -124,6 +124,6 @@ final class ExporterInvariant implements Invariant {
                         each.host().equals(host)
                                 && each.offered().exporter().equals(exporter)
                                 && !each.before().exporter().equals(exporter)
-                                && !each.before().equals(Settings.NONE));
+                                && !each.isFirst());
     }
 }

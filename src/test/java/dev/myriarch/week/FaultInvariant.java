@@ -42,9 +42,12 @@ final class FaultInvariant implements Invariant {
         if (request.skipsSoak()) {
             request.target(world.git).ifPresent(target -> allow(fleet, target));
         } else if (request.accepts() && !fleet.isProduction()) {
-            world.hosts().stream()
-                    .filter(host -> host.fleet == fleet)
-                    .forEach(host -> allow(fleet, host.runs()));
+            // A person who resumes the rollout of a cure does not accept the fault without it.
+            Settings followed = world.followedSettings(fleet);
+            world.hosts(fleet).stream()
+                    .flatMap(host -> host.runs().faulty().stream())
+                    .filter(value -> !followed.cures(value))
+                    .forEach(value -> allowed.add(new FleetValue(fleet.production(), value)));
         }
     }
 

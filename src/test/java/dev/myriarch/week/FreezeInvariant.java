@@ -50,7 +50,7 @@ final class FreezeInvariant implements Invariant {
                 world.mayBePolicyRollback(delivery)
                         || (rolledBack.contains(host.fleet) && world.isReturn(delivery));
         if (isFrozen(host.fleet)
-                && !delivery.before().equals(Settings.NONE)
+                && !delivery.isFirst()
                 && !isRollback
                 && !overridden.contains(host.fleet)
                 && !returning.contains(host)) {

@@ -173,6 +173,14 @@ final class GitBranch implements AutoCloseable {
                 .anyMatch(tree -> tree.settings(production.staging()).has(value));
     }
 
+    /** The head of the first valid push that had this commit. */
+    Entry syncOf(Entry commit) {
+        return applied.stream()
+                .filter(each -> each.index() >= commit.index())
+                .findFirst()
+                .orElseThrow();
+    }
+
     Entry appliedBefore(Entry commit) {
         return applied.stream().filter(each -> each.index() < commit.index()).toList().getLast();
     }
@@ -204,8 +212,7 @@ final class GitBranch implements AutoCloseable {
 
     /** With the files of the push that brought this commit. */
     Tree withHotfix(Tree base, Entry fix) {
-        int sync = (int) applied.stream().filter(each -> each.index() < fix.index()).count();
-        return base.withChangedFiles(applied.get(sync - 1).tree(), applied.get(sync).tree());
+        return base.withChangedFiles(appliedBefore(fix).tree(), syncOf(fix).tree());
     }
 
     /**

@@ -47,7 +47,9 @@ final class Host {
     private final Set<Settings> deliveredWith = new HashSet<>();
     private boolean hasExporterFailed;
     private Settings runs = Settings.NONE;
+    private String configuration = "";
     private boolean isOnline;
+    private boolean isRetired;
     private long sequence;
     private Instant startedAt = Instant.EPOCH;
     private long received;
@@ -81,8 +83,17 @@ final class Host {
         return Optional.ofNullable(offersByHash.get(hash));
     }
 
+    boolean isRetired() {
+        return isRetired;
+    }
+
     boolean isOnline() {
         return isOnline;
+    }
+
+    /** Whether it runs bytes from before a change of the renderer, which no revision yields now. */
+    boolean runsOlderRendering() {
+        return fleet.hasSelfTelemetry() && !configuration.contains(world.hostsUrl());
     }
 
     /** The server cannot know what a supervisor runs after it has reported a failure. */
@@ -93,7 +104,11 @@ final class Host {
 
     /** The values that harm this host now. */
     List<String> faults() {
-        return runs.faulty().stream()
+        return faultsIn(runs);
+    }
+
+    List<String> faultsIn(Settings settings) {
+        return settings.faulty().stream()
                 .filter(value ->
                         world.isTriggered(value) && (number == 2 || !Fault.KILLS.isIn(value)))
                 .toList();
@@ -132,7 +147,7 @@ final class Host {
     }
 
     void boot() {
-        if (!isOnline) {
+        if (!isOnline && !isRetired) {
             isOnline = true;
             sequence = 0;
             startCollector();
@@ -142,13 +157,23 @@ final class Host {
 
     void die() {
         if (isOnline) {
-            isOnline = false;
-            send(
-                    AgentToServer.newBuilder()
-                            .setAgentDisconnect(AgentDisconnect.getDefaultInstance())
-                            .build());
+            disconnect();
             world.leader().markLost(id);
         }
+    }
+
+    /** Shuts down cleanly, and never returns. */
+    void retire() {
+        isRetired = true;
+        disconnect();
+    }
+
+    private void disconnect() {
+        isOnline = false;
+        send(
+                AgentToServer.newBuilder()
+                        .setAgentDisconnect(AgentDisconnect.getDefaultInstance())
+                        .build());
     }
 
     /** Reports a further attribute, or a new value of it. */
@@ -250,11 +275,11 @@ final class Host {
     }
 
     private void apply(AgentRemoteConfig offer) {
-        Settings offered =
-                Settings.parse(
-                        offer.getConfig().getConfigMapMap().values().stream()
-                                .map(file -> file.getBody().toStringUtf8())
-                                .collect(Collectors.joining()));
+        String text =
+                offer.getConfig().getConfigMapMap().values().stream()
+                        .map(file -> file.getBody().toStringUtf8())
+                        .collect(Collectors.joining());
+        Settings offered = Settings.parse(text);
         offersByHash.put(HexFormat.of().formatHex(offer.getConfigHash().toByteArray()), offered);
         world.received(new World.Delivery(this, runs, offered, world.ticks(), exporter.backlog()));
         boolean isRejected =
@@ -270,6 +295,7 @@ final class Host {
         if (!isRejected) {
             hasExporterFailed &= offered.exporter().equals(runs.exporter());
             runs = offered;
+            configuration = text;
         }
         startCollector();
     }

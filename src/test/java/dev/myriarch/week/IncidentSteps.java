@@ -56,9 +56,11 @@ final class IncidentSteps {
 
     private void incident(boolean isAboutMasks) {
         if (isAboutMasks) {
-            switch (random.nextInt(isHarmless ? 4 : 5)) {
+            switch (random.nextInt(isHarmless ? 5 : 7)) {
                 case 0, 1 -> sourceBeforeItsMask();
                 case 2, 3 -> weakenedMask();
+                case 4 -> editedPattern();
+                case 5 -> bypassedMask();
                 default -> undoBelowAMask();
             }
         } else {
@@ -84,7 +86,7 @@ final class IncidentSteps {
 
     private void widenMask(Mask kind) {
         mask.add(kind);
-        if (mask.equals(Set.of(Mask.PINS))) {
+        if (Mask.PATTERNS.containsAll(mask)) {
             mask.add(Mask.EMAILS);
         }
         steps.add("push " + maskEdit());
@@ -96,10 +98,33 @@ final class IncidentSteps {
             pass(4, 13);
         }
         mask.remove(pick(List.copyOf(mask)));
-        if (mask.equals(Set.of(Mask.PINS)) || chance(20)) {
+        if (Mask.PATTERNS.containsAll(mask) || chance(20)) {
             mask.clear();
         }
-        steps.add((isHarmless || chance(30) ? "push " : "push-undeclared ") + maskEdit());
+        pushLoss(maskEdit());
+    }
+
+    /** The number of patterns stays the same. */
+    private void editedPattern() {
+        if (!mask.contains(Mask.PINS)) {
+            widenMask(Mask.PINS);
+            pass(4, 13);
+        }
+        mask.remove(Mask.PINS);
+        mask.add(Mask.CODES);
+        pushLoss(maskEdit());
+    }
+
+    private void bypassedMask() {
+        if (mask.isEmpty()) {
+            widenMask(pick(KINDS));
+            pass(4, 13);
+        }
+        pushLoss(team + ".bypass=" + value(""));
+    }
+
+    private void pushLoss(String edit) {
+        steps.add((isHarmless || chance(30) ? "push " : "push-undeclared ") + edit);
         pass(1, 6);
         sometimes(40, unrelatedCommit());
         sometimes(isHarmless ? 0 : 50, "next " + team + "-staging");

@@ -70,11 +70,12 @@ final class Leader implements AutoCloseable {
             PooledDatabase database,
             RepositorySource source,
             InstantSource clock,
-            Tampering tampering)
+            Tampering tampering,
+            String hostsUrl)
             throws IOException {
         this.directory = directory;
         this.tampering = tampering;
-        Config config = config(directory);
+        Config config = config(directory, hostsUrl);
         ServerSettings settings =
                 new SettingsResolver(config)
                         .resolve(
@@ -113,20 +114,24 @@ final class Leader implements AutoCloseable {
         jobs.run("heartbeat", "watch-replicas", "read-only", "version-targets", "pins");
     }
 
+    /**
+     * @param hostsUrl the setting {@code opamp.publicUrl}, which may be empty
+     */
     static Leader start(
             Path directory,
             PooledDatabase database,
             RepositorySource source,
             InstantSource clock,
-            Tampering tampering) {
+            Tampering tampering,
+            String hostsUrl) {
         try {
-            return new Leader(directory, database, source, clock, tampering);
+            return new Leader(directory, database, source, clock, tampering, hostsUrl);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static Config config(Path directory) throws IOException {
+    private static Config config(Path directory, String hostsUrl) throws IOException {
         Path token = Files.writeString(directory.resolve("token"), API_TOKEN);
         // Rate limits are high because a minute of the week passes within milliseconds.
         String text =
@@ -138,14 +143,14 @@ final class Leader implements AutoCloseable {
                   tls: {terminatedUpstream: true}
                 database: {dsn: "postgres://unused:unused@database.test/unused?sslmode=verify-full"}
                 ha: {replicaId: %s}
-                opamp: {connectRatePerIp: 100000, connectRateLimit: 100000}
+                opamp: {publicUrl: "%s", connectRatePerIp: 100000, connectRateLimit: 100000}
                 gitops: {repoUrl: "https://git.test/fleets.git"}
                 auth: {bootstrapAdmin: {enabled: true, apiTokenFile: "%s"}}
                 artifacts: {dir: "%s"}
                 releases: {enabled: false}
                 install: {enabled: false}
                 """
-                        .formatted(REPLICA, token, directory.resolve("artifacts"));
+                        .formatted(REPLICA, hostsUrl, token, directory.resolve("artifacts"));
         return new ConfigLoader(Mode.PRODUCTION, Map.of())
                 .load(Files.writeString(directory.resolve("myriarchd.yaml"), text));
     }

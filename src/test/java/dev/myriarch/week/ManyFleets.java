@@ -63,7 +63,7 @@ final class ManyFleets implements AutoCloseable {
     private int seconds;
 
     ManyFleets(Path directory, PooledDatabase database) {
-        leader = Leader.start(directory, database, git.source(), clock, Tampering.NONE);
+        leader = Leader.start(directory, database, git.source(), clock, Tampering.NONE, "");
     }
 
     void enroll(int count, int hostsPerFleet) {

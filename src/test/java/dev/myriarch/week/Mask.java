@@ -1,6 +1,7 @@
 package dev.myriarch.week;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,8 +14,13 @@ enum Mask {
     SECRETS("secrets", "passphrase"),
     EMAILS("emails", "u0040"),
     CARDS("cards", "3[04678]"),
+    PINS("pins", "pin~"),
+    CODES("codes", "code~"),
+    /** No kind of value: a configuration has it if it has a mask, and no pipeline bypasses that. */
+    EVERY_PATH("every path", "every path");
+
     /** Only a pattern finds them. */
-    PINS("pins", "pin~");
+    static final List<Mask> PATTERNS = List.of(PINS, CODES);
 
     static final String PROCESSOR = "transform/mask";
 
@@ -56,13 +62,18 @@ enum Mask {
     /** The step's {@code with}. */
     static String arguments(String value) {
         Set<Mask> kinds = in(value);
-        if (!value.equals(value(kinds)) || kinds.equals(Set.of(PINS))) {
+        if (!value.equals(value(kinds)) || PATTERNS.containsAll(kinds)) {
             throw new IllegalArgumentException(
-                    "write the mask %s as v-secrets-emails-cards-pins, with at least one of the first three"
+                    "write the mask %s as v-secrets-emails-cards-pins-codes, with at least one of the first three"
                             .formatted(value));
         }
-        String patterns = kinds.remove(PINS) ? ", patterns: ['pin~\\S+']" : "";
-        return "{find: " + kinds + patterns + "}";
+        List<String> patterns =
+                PATTERNS.stream()
+                        .filter(kinds::contains)
+                        .map(each -> "'" + each.marker + "\\S+'")
+                        .toList();
+        kinds.removeAll(PATTERNS);
+        return "{find: " + kinds + (patterns.isEmpty() ? "" : ", patterns: " + patterns) + "}";
     }
 
     @Override

@@ -1,7 +1,9 @@
 package dev.myriarch.week;
 
 import static dev.myriarch.myrctl.remote.ResponseFields.list;
+import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
+import dev.myriarch.lib.base.Value;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Invariant 12: no host exports a secret that staging already masks for it, or loses a mask, unless
- * a person was told and agreed. A plan names a loss of masking, and never takes a gain for one.
+ * Invariant 12: no healthy host loses masking until a person agrees, and none exports a secret that
+ * staging already masks for it. A plan names a loss of masking, and never takes a gain for one.
  */
 final class MaskInvariant implements Invariant {
     private final World world;
@@ -22,6 +24,9 @@ final class MaskInvariant implements Invariant {
 
     /** Each with the index of the active commit at that time. */
     private final Map<Loss, Integer> agreedLosses = new HashMap<>();
+
+    /** What each host masks, and has masked since a change succeeded on it or since it joined. */
+    private final Set<Loss> established = new HashSet<>();
 
     private record Loss(Host host, Mask kind) {}
 
@@ -37,10 +42,10 @@ final class MaskInvariant implements Invariant {
     /** A mask that Git gets only after the soak of its source does not hold that source. */
     @Override
     public void observe() {
-        if (world.git.applied().stream().noneMatch(each -> hasSource(each.tree()))) {
-            return;
-        }
         for (FleetId fleet : List.of(FleetId.WEB_PRODUCTION, FleetId.PAY_PRODUCTION)) {
+            if (!mayLeak(fleet)) {
+                continue;
+            }
             Settings followed = world.followedSettings(fleet);
             Settings declared = world.declared(fleet);
             if (!declared.masks().containsAll(followed.leaks())) {
@@ -61,18 +66,20 @@ final class MaskInvariant implements Invariant {
                                 && world.ticks() - each.tick() > SoakInvariant.MIN_TICKS);
     }
 
-    private static boolean hasSource(Tree tree) {
-        return Stream.of("web", "pay").anyMatch(team -> tree.values(team).containsKey("source"));
+    /** Spares the requests for the followed revision, which would be a tenth of a week's time. */
+    private boolean mayLeak(FleetId fleet) {
+        return world.git.applied().stream()
+                .map(each -> each.tree().settings(fleet))
+                .filter(each -> !each.get("source").isEmpty())
+                .anyMatch(each ->
+                        !releasedSources.contains(new FleetValue(fleet, each.get("source"))));
     }
 
     @Override
     public void requested(Request request) {
         FleetId fleet = request.fleet();
         if (request.accepts()) {
-            // One acceptance covers the same loss in the later stages.
-            Set<Mask> lost = lostBy(fleet, world.followedSettings(fleet));
-            agreeToLose(lost, fleet);
-            agreeToLose(lost, fleet.production());
+            agreeToLose(lostBy(fleet, world.followedSettings(fleet)), fleet);
         }
         request.target(world.git).ifPresent(target -> planned(request, target));
     }
@@ -85,11 +92,14 @@ final class MaskInvariant implements Invariant {
         return lost;
     }
 
+    /** One agreement covers the same loss in the later stages. */
     private void agreeToLose(Set<Mask> kinds, FleetId fleet) {
-        for (Host host : world.hosts(fleet)) {
-            host.runs().masks().stream()
-                    .filter(kinds::contains)
-                    .forEach(kind -> agree(new Loss(host, kind)));
+        for (Host host : world.hosts()) {
+            if (host.fleet == fleet || host.fleet == fleet.production()) {
+                host.runs().masks().stream()
+                        .filter(kinds::contains)
+                        .forEach(kind -> agree(new Loss(host, kind)));
+            }
         }
     }
 
@@ -107,7 +117,7 @@ final class MaskInvariant implements Invariant {
             agreeToLose(lostBy(fleet, target), fleet);
         }
         for (Host host : world.online(fleet)) {
-            if (!isTold && !target.masks().containsAll(host.runs().masks())) {
+            if (!isTold && !target.masks().containsAll(establishedOn(host))) {
                 throw new Violation(
                         12,
                         "plan hides a lost mask",
@@ -138,6 +148,40 @@ final class MaskInvariant implements Invariant {
         checkSource(delivery);
         checkLoss(delivery);
         updateAgreedLosses(delivery);
+        Host host = delivery.host();
+        established.removeIf(
+                each -> each.host().equals(host) && !host.runs().masks().contains(each.kind()));
+        if (delivery.isFirst()) {
+            establish(host, delivery.offered());
+        }
+    }
+
+    private Set<Mask> establishedOn(Host host) {
+        Set<Mask> kinds = host.runs().masks();
+        kinds.removeIf(kind -> !established.contains(new Loss(host, kind)));
+        return kinds;
+    }
+
+    private void establish(Host host, Settings settings) {
+        settings.masks().forEach(kind -> established.add(new Loss(host, kind)));
+    }
+
+    @Override
+    public void beforeTick() {
+        noteSuccesses();
+    }
+
+    private void noteSuccesses() {
+        for (Host host : world.hosts()) {
+            if (host.isOnline() && !establishedOn(host).equals(host.runs().masks())) {
+                Value latest =
+                        world.leader().get("/rollouts?limit=1&fleet=" + world.name(host.fleet));
+                list(latest, "items").stream()
+                        .flatMap(rollout -> world.target(rollout, host).stream())
+                        .filter(target -> text(target, "status").equals("succeeded"))
+                        .forEach(_ -> establish(host, host.runs()));
+            }
+        }
     }
 
     /**
@@ -149,7 +193,7 @@ final class MaskInvariant implements Invariant {
         Set<Mask> gained = delivery.offered().masks();
         gained.removeAll(delivery.before().masks());
         for (Mask kind : gained) {
-            if (delivery.before().equals(Settings.NONE)) {
+            if (delivery.isFirst()) {
                 if (world.hosts(host.fleet).stream()
                         .filter(each -> each.runs().masks().contains(kind))
                         .anyMatch(each -> agreedLosses.containsKey(new Loss(each, kind)))) {
@@ -173,6 +217,12 @@ final class MaskInvariant implements Invariant {
     /** An agreement also ends if Git takes the loss back before the host has it. */
     @Override
     public void check(Views views) {
+        noteSuccesses();
+        for (FleetId fleet : FleetId.values()) {
+            if (Views.is(views.revisionStatus(fleet), "upToDate")) {
+                world.online(fleet).forEach(host -> establish(host, host.runs()));
+            }
+        }
         agreedLosses
                 .keySet()
                 .removeIf(each ->
@@ -201,25 +251,27 @@ final class MaskInvariant implements Invariant {
         }
     }
 
-    /** Only a fleet with self-telemetry and {@code onUndeclaredEffect: pause} pauses for a loss. */
     private void checkLoss(World.Delivery delivery) {
-        FleetId fleet = delivery.host().fleet;
+        Host host = delivery.host();
         Set<Mask> lost = delivery.before().masks();
         lost.removeAll(delivery.offered().masks());
-        if (!lost.stream()
-                        .allMatch(kind -> agreedLosses.containsKey(new Loss(delivery.host(), kind)))
-                && fleet.hasSelfTelemetry()
-                && world.git.active().tree().hasPolicy(fleet, "strict")
-                && !isDeclared(delivery)
-                && !(world.mayBePolicyRollback(delivery)
-                        && world.followedSettings(fleet).masks().containsAll(lost))
-                && !Undos.isExact(world, delivery)
-                && !Undos.isWithdrawal(world, delivery)) {
+        lost.removeIf(kind ->
+                !established.contains(new Loss(host, kind))
+                        || agreedLosses.containsKey(new Loss(host, kind)));
+        if (!lost.isEmpty() && !isDeclared(delivery) && !returnsFailedHost(delivery)) {
             throw new Violation(
-                    12,
-                    "mask is lost",
-                    "%s no longer masks %s".formatted(delivery.host().name(), lost));
+                    12, "mask is lost", "%s no longer masks %s".formatted(host.name(), lost));
         }
+    }
+
+    /** A host that fails after its success goes back too. */
+    private boolean returnsFailedHost(World.Delivery delivery) {
+        Host host = delivery.host();
+        return world.isReturn(delivery)
+                && world.followedSettings(host.fleet).masks().containsAll(delivery.before().masks())
+                && (world.hasOutage(host)
+                        || !host.faultsIn(delivery.before()).stream()
+                                .allMatch(Fault.GARBLES::isIn));
     }
 
     /** By a commit that the host did not have. A declaration names the step, not what it loses. */
@@ -234,6 +286,8 @@ final class MaskInvariant implements Invariant {
                         .orElse(0);
         return world.git.commits().stream()
                 .skip(since + 1L)
-                .anyMatch(each -> Declarations.hasLostMask(world.git, each, host.fleet));
+                .anyMatch(each ->
+                        Declarations.hasLostMask(world.git, each, host.fleet)
+                                || Declarations.hasLostMask(world.git, each, host.fleet.staging()));
     }
 }

@@ -71,13 +71,13 @@ enum PlantedMistake {
             inFiles("effect: removed", "effect: new")),
     TAKES_AN_UNRELATED_COMMIT_FOR_AN_EDIT(
             10,
-            "paused change spreads",
+            "held change arrives",
             "start init; push pay-production.queue=v1; pause pay-production; push pay-production.retry=v2; wait 3",
             inFiles("(?s)queue\\.v1(?=.*retry\\.v2)", "queue.v1.edited")),
-    ENDS_A_PAUSE_AT_AN_ABORT(
+    FORGETS_AN_ABORT(
             10,
-            "paused change spreads",
-            "start init; push pay-production.queue=v1; pause pay-production; abort pay-production; push pay-production.retry=v2; wait 3",
+            "held change arrives",
+            "start init; push pay-production.queue=v1; abort pay-production; push pay-production.retry=v2; wait 3",
             inFiles("(?s)queue\\.v1(?=.*retry\\.v2)", "queue.v1.edited")),
     IGNORES_AN_EXTENDED_FREEZE(
             11,
@@ -99,30 +99,30 @@ enum PlantedMistake {
     OVERLOOKS_A_NARROWED_MASK(
             12,
             "mask is lost",
-            "start init pay.mask=v-emails-cards; push-undeclared pay.mask=v-emails",
-            inFiles("onUndeclaredEffect: pause", "")),
+            "start pay.mask=v-emails-cards; push-undeclared pay.mask=v-emails",
+            withDeclaredLossIn("find: \\[emails]")),
     OVERLOOKS_A_REMOVED_MASK_AFTER_A_RESUME(
             12,
             "mask is lost",
-            "start init; push pay-staging.queue=v1; pause pay-staging; resume pay-staging; push pay.mask=v-emails; wait 4; push pay.mask=v-emails-cards; wait 4; push-undeclared pay.mask=",
-            inFiles("onUndeclaredEffect: pause", "")),
+            "start init; push pay-staging.queue=v1; pause pay-staging; resume pay-staging; push pay.mask=v-emails; wait 4; push-undeclared pay.mask= pay.batch=v2",
+            withDeclaredLossIn("batch\\.v2")),
     HIDES_A_LOST_MASK(
             12,
             "plan hides a lost mask",
-            "push pay.mask=v-cards; revert pay-staging",
+            "push pay.mask=v-cards; wait 4; revert pay-staging",
             inResponses("\"lostMasks\":", "\"omitted\":")),
     FORGETS_A_ROLLBACK(
-            13,
-            "rolled-back change returns",
+            10,
+            "held change arrives",
             "push pay-production.queue=v1-garbles; rollback pay-production; wait 2; push pay-production.retry=v2",
             inFiles("(?s)queue\\.v1-garbles(?=.*retry\\.v2)", "queue.v1-garbles.edited")),
     SPREADS_AN_UNPROVEN_EXPORTER(
-            14,
+            13,
             "unproven exporter spreads",
             "start init all.storedQueue=on; log-outages; outage; wait 2; push web.retry=v1; wait 6",
             withRetryInAProcessor()),
     SPREADS_AN_UNPROVEN_EXPORTER_AFTER_A_ROLLBACK(
-            14,
+            13,
             "unproven exporter spreads",
             "start init all.storedQueue=on; log-outages; push web.retry=v2; rollback web-staging; wait 1; outage; wait 2; push web.retry=v1; wait 6",
             withRetryInAProcessor());
@@ -142,6 +142,19 @@ enum PlantedMistake {
     private static Tampering withRetryInAProcessor() {
         return inFiles(
                 "(?s)retry: '(retry\\.v1)'(.*key: team, action: upsert, value: )\\w+", "$2$1");
+    }
+
+    /** The server gets a consent that nobody gave, with the file that matches. */
+    private static Tampering withDeclaredLossIn(String regex) {
+        return inFiles(
+                "(?s).*" + regex + ".*",
+                """
+                $0---
+                apiVersion: myriarch.dev/v1alpha1
+                kind: Change
+                metadata: {name: planted}
+                spec: {fleets: [pay-staging], expect: [{processor: transform/mask, effect: leavesPath}]}
+                """);
     }
 
     private static Tampering withStoredQueue() {

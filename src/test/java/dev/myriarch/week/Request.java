@@ -39,11 +39,6 @@ record Request(
         return kind == Kind.ACCEPT || kind == Kind.RESUME;
     }
 
-    /** A pause outlasts an abort and a rollback, because Git still has the change. */
-    boolean endsPause() {
-        return kind == Kind.RESUME || kind == Kind.RETRY;
-    }
-
     boolean skipsSoak() {
         return kind == Kind.PROMOTION || kind == Kind.HOTFIX;
     }

@@ -15,6 +15,9 @@ record Settings(Map<String, String> values) {
     /** The keys that add a plain processor. */
     static final List<String> PROCESSORS = List.of("filter", "redact");
 
+    /** The keys that the inventory gives only to the first, second or third host of a fleet. */
+    static final List<String> ZONES = List.of("zone", "zone2", "zone3");
+
     /** The keys that are headers of the exporter on all hosts. */
     private static final List<String> HEADERS = List.of("queue", "batch", "retry", "routes");
 
@@ -47,13 +50,14 @@ record Settings(Map<String, String> values) {
         return values.containsValue(value);
     }
 
-    /** The inventory gives {@code zone} only to the first host of a fleet. */
     Settings on(Host host) {
         Map<String, String> own = new TreeMap<>(values);
-        if (host.number != 1) {
-            own.remove("zone");
-        }
+        own.keySet().removeIf(key -> !reaches(key, host));
         return new Settings(own);
+    }
+
+    static boolean reaches(String key, Host host) {
+        return !ZONES.contains(key) || ZONES.indexOf(key) + 1 == host.number;
     }
 
     List<String> keysThatDifferFrom(Settings other) {
@@ -85,7 +89,11 @@ record Settings(Map<String, String> values) {
     }
 
     Set<Mask> masks() {
-        return Mask.in(get("mask"));
+        Set<Mask> masks = Mask.in(get("mask"));
+        if (!masks.isEmpty() && get("bypass").isEmpty()) {
+            masks.add(Mask.EVERY_PATH);
+        }
+        return masks;
     }
 
     /** What the source's records contain, and the mask does not find. */

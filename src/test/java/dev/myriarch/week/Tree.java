@@ -27,8 +27,8 @@ record Tree(Map<String, String> files) {
     /** The keys whose values reach hosts. */
     static final List<String> KEYS =
             List.of(
-                    "queue", "batch", "retry", "filter", "redact", "zone", "routes", "source",
-                    "mask");
+                    "queue", "batch", "retry", "filter", "redact", "zone", "zone2", "zone3",
+                    "routes", "source", "mask", "bypass");
 
     /** The key {@code routes} stands for more settings than a bounded comparison would keep. */
     private static final int ROUTES = 200;

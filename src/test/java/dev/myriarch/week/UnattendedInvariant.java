@@ -105,7 +105,7 @@ final class UnattendedInvariant implements Invariant {
                         narrowsUnremovedMask(commit, fleet),
                         fleet,
                         "a narrower mask before the removal of the earlier one has completed");
-                exemptIf(endsAnalysis(commit, fleet), fleet, "a rename of staging");
+                exemptIf(renamesStaging(commit, fleet), fleet, "a rename of staging");
                 exemptFleetIf(
                         fleet.isProduction() && cannotSoak(commit.tree(), fleet),
                         fleet,
@@ -127,10 +127,6 @@ final class UnattendedInvariant implements Invariant {
                         fleet,
                         "a per-host value that may copy one that staging has undone");
                 exemptFleetIf(
-                        fleet.isProduction() && editsWaitingMask(commit, fleet),
-                        fleet,
-                        "a second edit of a mask before the promotion of the first");
-                exemptFleetIf(
                         fleet.isProduction() && editsIdleSource(commit, fleet.staging()),
                         fleet,
                         "an edit of a source without traffic");
@@ -139,10 +135,9 @@ final class UnattendedInvariant implements Invariant {
         seenCommits = commits.size();
     }
 
-    /** A soak cannot end automatically once a rename has ended the analysis of its rollout. */
-    private boolean endsAnalysis(GitBranch.Entry commit, FleetId fleet) {
+    /** A rename of staging holds every commit that waits for it. */
+    private boolean renamesStaging(GitBranch.Entry commit, FleetId fleet) {
         return !fleet.isProduction()
-                && fleet.hasSelfTelemetry()
                 && !commit.tree().name(fleet).equals(world.git.parent(commit).tree().name(fleet));
     }
 
@@ -154,10 +149,15 @@ final class UnattendedInvariant implements Invariant {
                 && changesVolume(commit, fleet);
     }
 
-    /** The exact inverse of a revision needs no declaration. */
+    /** The exact inverse of a revision needs no declaration, unless it loses masking. */
     private boolean isDeclared(GitBranch.Entry commit, FleetId fleet) {
         return Declarations.cover(commit.tree(), world.git.parent(commit), fleet)
                 || (isSyncedAlone(commit)
+                        && commit.tree()
+                                .settings(fleet)
+                                .masks()
+                                .containsAll(
+                                        world.git.parent(commit).tree().settings(fleet).masks())
                         && world.git.revertedBy(commit).filter(this::isSyncedAlone).isPresent());
     }
 
@@ -347,23 +347,6 @@ final class UnattendedInvariant implements Invariant {
     private static boolean editsSharedFile(Tree before, Tree after, FleetId fleet) {
         return Stream.of("all", fleet.team)
                 .anyMatch(file -> !before.values(file).equals(after.values(file)));
-    }
-
-    /**
-     * Each edit moves the statements of a mask to other indexes of their list, so staging seems to
-     * lose a value that production would keep.
-     */
-    private boolean editsWaitingMask(GitBranch.Entry commit, FleetId production) {
-        return world.git.changes(commit, production, "mask")
-                && Stream.of(
-                                        world.followedSettings(production),
-                                        world.git.parent(commit).tree().settings(production),
-                                        commit.tree().settings(production))
-                                .map(Settings::masks)
-                                .filter(masks -> !masks.isEmpty())
-                                .distinct()
-                                .count()
-                        == 3;
     }
 
     /** The commit declares nothing, because its parent has no mask. A host still loses a kind. */

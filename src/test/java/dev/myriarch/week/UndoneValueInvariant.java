@@ -84,7 +84,7 @@ final class UndoneValueInvariant implements Invariant {
 
     /**
      * The operator has answered truthfully, so no undone fault may return. One that a commit brings
-     * back is no longer undone; invariant 13 judges that.
+     * back is no longer undone; invariant 10 judges that.
      */
     @Override
     public void check(World.Delivery delivery) {

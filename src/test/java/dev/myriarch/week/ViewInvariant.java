@@ -36,7 +36,9 @@ final class ViewInvariant implements Invariant {
         }
         String revision = text(status, "running.revision");
         if (revision.isEmpty()
-                ? !host.hasRejected() && !host.runs().equals(Settings.NONE)
+                ? !host.hasRejected()
+                        && !host.runsOlderRendering()
+                        && !host.runs().equals(Settings.NONE)
                 : !runs(host, revision)) {
             throw violation(
                     revision.isEmpty() ? "agent names no revision" : "agent's revision",

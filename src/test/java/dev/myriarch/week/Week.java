@@ -34,6 +34,7 @@ final class Week {
     private final Responder responder;
     private final ViewInvariant views;
     private final WaitInvariant waits;
+    private final PausedCommits pausedCommits;
     private final List<Invariant> invariants = new ArrayList<>();
     private final Map<FleetId, String> logged = new EnumMap<>(FleetId.class);
     private int checkedDeliveries;
@@ -48,6 +49,7 @@ final class Week {
                 new Operator(world, request -> invariants.forEach(each -> each.requested(request)));
         responder = new Responder(world, operator, developers);
         views = new ViewInvariant(world);
+        pausedCommits = new PausedCommits(world);
         var unattended = new UnattendedInvariant(world);
         waits =
                 new WaitInvariant(
@@ -64,10 +66,9 @@ final class Week {
                         new UndoneValueInvariant(world),
                         new SoakInvariant(world),
                         new BacklogInvariant(world),
-                        new PauseInvariant(world),
+                        new HoldInvariant(world),
                         new FreezeInvariant(world),
                         new MaskInvariant(world),
-                        new RollbackInvariant(world),
                         new ExporterInvariant(world),
                         unattended)
                 .filter(each ->
@@ -103,6 +104,10 @@ final class Week {
         check();
     }
 
+    PausedCommits.Count pausedCommits() {
+        return pausedCommits.count();
+    }
+
     private void act(String verb, List<String> arguments) {
         String first = arguments.isEmpty() ? "" : arguments.getFirst();
         switch (verb) {
@@ -122,6 +127,7 @@ final class Week {
                             .ifPresent(commit -> push(() -> world.git.revert(List.of(commit))));
             case "wait" -> tick(Integer.parseInt(first));
             case "join" -> world.join(FleetId.of(first));
+            case "replace" -> world.replaceHost(FleetId.of(first));
             case "die" -> world.host(first).ifPresent(Host::die);
             case "return" ->
                     world.hosts().stream()
@@ -134,6 +140,10 @@ final class Week {
             case "leader" -> {
                 world.push();
                 world.replaceLeader();
+            }
+            case "renderer" -> {
+                world.push();
+                world.changeRenderer();
             }
             case "expect" -> expect(first, 0);
             case "until" -> expect(first, MAX_TICKS_UNTIL);
@@ -288,10 +298,15 @@ final class Week {
 
     /**
      * Ends the causes of waits that are outside the server; the rest must end by following its
-     * reasons.
+     * reasons. It deletes the agents of replaced hosts, as their retention would.
      */
     private void finish() {
         world.endOutage();
+        world.hosts().stream()
+                .filter(Host::isRetired)
+                .forEach(host ->
+                        world.leader()
+                                .myrctl(List.of("agent", "delete", host.id.toString(), "--yes")));
         push(developers::makeValid);
         if (invariants.contains(waits)) {
             waits.followReasons(() -> tick(1), this::check);
@@ -321,6 +336,7 @@ final class Week {
                 world.log("    " + fleet + " " + line);
             }
         }
+        pausedCommits.observe(shown);
         checkDeliveries();
         invariants.forEach(each -> each.check(shown));
         return shown;

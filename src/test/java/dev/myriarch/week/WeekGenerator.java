@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
  * other.
  */
 final class WeekGenerator {
-    private static final int EVENTS = 12;
+    private static final int EVENTS = 8;
     private static final List<String> SCALARS = List.of("queue", "batch", "retry");
 
     private final SplittableRandom random;
@@ -45,8 +45,11 @@ final class WeekGenerator {
         List<String> withPauses =
                 new PauseAndFreezeSteps(seed, generator.busyTeam, !generator.isHarmless)
                         .insertedInto(generator.draw());
-        return new IncidentSteps(seed, generator.busyTeam, generator.isHarmless)
-                .insertedInto(withPauses);
+        List<String> withIncidents =
+                new IncidentSteps(seed, generator.busyTeam, generator.isHarmless)
+                        .insertedInto(withPauses);
+        return new StopSteps(seed, generator.busyTeam, generator.isHarmless)
+                .insertedInto(withIncidents);
     }
 
     private List<String> draw() {

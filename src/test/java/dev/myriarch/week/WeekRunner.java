@@ -22,12 +22,21 @@ final class WeekRunner implements AutoCloseable {
     private final LogCapture log = LogCapture.of("dev.myriarch");
     private final Path directory;
     private final String invariants =
-            System.getProperty("week.invariants", "1,2,3,4,5,6,7,8,9,10,11,12,13,14");
+            System.getProperty("week.invariants", "1,2,3,4,5,6,7,8,9,10,11,12,13");
 
     /**
      * @param steps up to the one that failed
+     * @param pausedCommits none for a week that failed
      */
-    record Result(List<String> steps, List<String> trace, Optional<Violation> violation) {
+    record Result(
+            List<String> steps,
+            List<String> trace,
+            Optional<Violation> violation,
+            PausedCommits.Count pausedCommits) {
+        Result(List<String> steps, List<String> trace, Violation violation) {
+            this(steps, trace, Optional.of(violation), PausedCommits.Count.NONE);
+        }
+
         Optional<String> rule() {
             return violation.map(each -> each.rule);
         }
@@ -68,17 +77,16 @@ final class WeekRunner implements AutoCloseable {
                 week.run(step);
                 checkLog(errors);
             }
-            return new Result(started, trace, Optional.empty());
+            trace.add(week.pausedCommits().toString());
+            return new Result(started, trace, Optional.empty(), week.pausedCommits());
         } catch (Violation e) {
-            return new Result(started, trace, Optional.of(e));
+            return new Result(started, trace, e);
         } catch (RuntimeException e) {
             Stream.of(e.getStackTrace()).limit(15).forEach(frame -> trace.add("at " + frame));
             return new Result(
                     started,
                     trace,
-                    Optional.of(
-                            new Violation(
-                                    e.getClass().getSimpleName(), String.valueOf(e.getMessage()))));
+                    new Violation(e.getClass().getSimpleName(), String.valueOf(e.getMessage())));
         }
     }
 

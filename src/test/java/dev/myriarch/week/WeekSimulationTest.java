@@ -33,7 +33,7 @@ class WeekSimulationTest {
     @TestFactory
     Stream<DynamicTest> eachInvariantFindsItsPlantedMistake(@TempDir Path directory) {
         assertThat(Stream.of(PlantedMistake.values()).map(each -> each.invariant))
-                .containsOnly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14);
+                .containsOnly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13);
         var runner = new WeekRunner(directory);
         return Stream.of(PlantedMistake.values())
                 .map(mistake ->

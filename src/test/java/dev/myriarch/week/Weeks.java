@@ -25,17 +25,20 @@ public final class Weeks {
     public static void main(String[] args) throws IOException {
         List<Case> weeks = selected();
         int failed = 0;
+        PausedCommits.Count paused = PausedCommits.Count.NONE;
         Path directory = Files.createTempDirectory("myriarch-week-");
         try (var runner = new WeekRunner(directory)) {
             for (Case week : weeks) {
-                failed += run(runner, week).violation().isPresent() ? 1 : 0;
+                WeekRunner.Result result = run(runner, week);
+                failed += result.violation().isPresent() ? 1 : 0;
+                paused = paused.plus(result.pausedCommits());
             }
         } finally {
             FileTrees.delete(directory);
         }
         System.out.printf(
-                "%d passed, %d failed; the traces are in %s%n",
-                weeks.size() - failed, failed, TRACES);
+                "%d passed, %d failed; the traces are in %s%nIn the weeks that passed, %s%n",
+                weeks.size() - failed, failed, TRACES, paused);
         System.exit(failed > 0 || weeks.isEmpty() ? 1 : 0);
     }
 

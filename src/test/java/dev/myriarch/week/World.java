@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -49,6 +50,7 @@ final class World implements AutoCloseable {
     private Optional<String> outage = Optional.empty();
     private boolean areOutagesLogged;
     private Leader leader;
+    private String hostsUrl = "";
     private int ticks;
 
     /**
@@ -57,6 +59,10 @@ final class World implements AutoCloseable {
      * @param backlog the queued records that its restart has discarded
      */
     record Delivery(Host host, Settings before, Settings offered, int tick, long backlog) {
+        boolean isFirst() {
+            return before.equals(Settings.NONE);
+        }
+
         List<String> changedKeys() {
             return before.keysThatDifferFrom(offered);
         }
@@ -70,7 +76,7 @@ final class World implements AutoCloseable {
         this.trace = trace;
         git = new GitBranch(clock, tampering);
         RepositorySource source = git.source();
-        leaders = () -> Leader.start(directory, database, source, clock, tampering);
+        leaders = () -> Leader.start(directory, database, source, clock, tampering, hostsUrl);
         leader = leaders.get();
     }
 
@@ -80,6 +86,11 @@ final class World implements AutoCloseable {
 
     Instant now() {
         return clock.instant();
+    }
+
+    /** Empty until the renderer changes. */
+    String hostsUrl() {
+        return hostsUrl;
     }
 
     int ticks() {
@@ -101,7 +112,9 @@ final class World implements AutoCloseable {
 
     /** Empty for a fleet without an upstream fleet. */
     String promoted(FleetId fleet) {
-        return text(leader.get("/fleets/" + name(fleet) + "/promotion"), "revision");
+        return fleet.isProduction()
+                ? text(leader.get("/fleets/" + name(fleet) + "/promotion"), "revision")
+                : "";
     }
 
     /** Empty for a fleet without a pin. */
@@ -111,7 +124,8 @@ final class World implements AutoCloseable {
 
     /** The revision that the fleet is meant to get now. */
     String followed(FleetId fleet) {
-        return Stream.of(pinned(fleet), promoted(fleet))
+        return Stream.<Function<FleetId, String>>of(this::pinned, this::promoted)
+                .map(source -> source.apply(fleet))
                 .filter(each -> !each.isEmpty())
                 .findFirst()
                 .orElse(git.active().sha());
@@ -128,6 +142,13 @@ final class World implements AutoCloseable {
     /** Under the fleet's present name, the oldest first. */
     List<Value> rollouts(FleetId fleet) {
         return list(leader.get("/rollouts?limit=100&fleet=" + name(fleet)), "items").reversed();
+    }
+
+    /** The oldest first. */
+    List<Value> rolloutsUnderAnyName(FleetId fleet) {
+        return list(leader.get("/rollouts?limit=500"), "items").reversed().stream()
+                .filter(each -> FleetId.of(text(each, "fleetName")) == fleet)
+                .toList();
     }
 
     /** Empty if the rollout leaves the host out. */
@@ -170,6 +191,14 @@ final class World implements AutoCloseable {
                         1 + (int) hosts.stream().filter(host -> host.fleet == fleet).count()));
         beforeBoot.accept(hosts.getLast());
         hosts.getLast().boot();
+    }
+
+    /**
+     * As Kubernetes replaces a pod: the oldest host stops for good, and one with a new name joins.
+     */
+    void replaceHost(FleetId fleet) {
+        online(fleet).stream().findFirst().ifPresent(Host::retire);
+        join(fleet);
     }
 
     void received(Delivery delivery) {
@@ -248,6 +277,12 @@ final class World implements AutoCloseable {
         leader = leaders.get();
         leader.run("gitops");
         hosts.forEach(Host::poll);
+    }
+
+    /** Without a commit, the self-telemetry of each configuration renders to other bytes. */
+    void changeRenderer() {
+        hostsUrl = "https://hosts-%d.myriarch.test".formatted(clock.millis());
+        replaceLeader();
     }
 
     /** Without reports and leader rounds meanwhile. */
