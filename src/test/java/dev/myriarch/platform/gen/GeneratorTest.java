@@ -188,7 +188,8 @@ final class GeneratorTest {
                 Files.writeString(
                         output.resolve("Caller.java"),
                         """
-                                                import java.util.Optional;
+                        import dev.myriarch.platform.gen.RowDto;
+                        import java.util.Optional;
 
                         public class Caller {
                             public static RowDto build() {
