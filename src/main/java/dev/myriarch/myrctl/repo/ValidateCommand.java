@@ -74,8 +74,8 @@ public final class ValidateCommand implements Callable<Integer> {
         Optional<CollectorSource> collectors = collector.source(cli);
         Map<String, PackagedDistribution> packaged = packaged();
         Path root = repository.folder(cli);
-        Content content = RepositoryFiles.read(cli, root);
         Optional<ComponentSet> available = repository.components(cli);
+        Content content = RepositoryFiles.read(cli, root);
         Repository read = Repository.of(cli.shown(root), content, available);
         List<Issue> copies = convertibleCopies(read, content, available);
         if (!packaged.isEmpty()) {
