@@ -114,7 +114,6 @@ public final class RevisionStorePg implements RevisionStore {
 
     private static final String MEMBERS = "SELECT id FROM agents WHERE fleet_name = ? ORDER BY id";
 
-    
     /** A rollout, and those from the same good revision up to it, also before a rename. */
     private static final String EARLIER =
             """
@@ -138,7 +137,7 @@ public final class RevisionStorePg implements RevisionStore {
                     """;
 
     /** An offer sets {@code failures_count_from} to its time. */
-private static final String OFFERED_OUTSIDE =
+    private static final String OFFERED_OUTSIDE =
             EARLIER
                     + """
                     SELECT a.id FROM r JOIN agents a ON a.fleet_name = r.fleet
