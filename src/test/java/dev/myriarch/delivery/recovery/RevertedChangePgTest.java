@@ -250,7 +250,7 @@ class RevertedChangePgTest {
     }
 
     @Test
-    void rollbackOfAGitRevertNamesTheAbortedChangeThatItsCanaryKeeps() {
+    void rollbackOfAGitRevertDoesNotReturnItsCanaryToTheAbortedChange() {
         lab.start(RevertLab.APPROVAL);
         lab.commit("r2", "new");
         lab.apply();
@@ -261,9 +261,9 @@ class RevertedChangePgTest {
         lab.act(OperatorAction.ROLLBACK, "user:1");
         lab.apply();
 
-        assertThat(lab.offers()).containsExactlyInAnyOrder("new", "good", "good");
+        assertThat(lab.offers()).containsExactlyInAnyOrder("good", "good", "good");
         assertThat(fleet.rollouts().find(id).orElseThrow().state().reason())
-                .contains("keep revision r2");
+                .doesNotContain("keep revision r2");
     }
 
     @Test
