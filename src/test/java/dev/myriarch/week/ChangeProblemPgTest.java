@@ -27,6 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a status says about a stopped change: the problem, its suspect, and the first answer. */
 final class ChangeProblemPgTest {
     private static final WeekDatabase DATABASE = WeekDatabase.create();
+    private static final String STILL_PINNED =
+            "\"pay-staging.batch=v1\" is undone in fleet pay-staging, which is still pinned";
 
     @TempDir private Path directory;
     private PooledDatabase database;
@@ -317,20 +319,20 @@ final class ChangeProblemPgTest {
     void statusDoesNotSayThatGitHasAnUndoneChangeAfterALaterCommit(String steps) {
         run("push pay-staging.batch=v1; wait 6; " + steps + "; wait 3");
 
-        assertStagingSaysOnlyThatItIsPinned();
+        // The title names the commit only if Git still has its value.
+        assertThat(text(next("pay-staging"), "problem.title"))
+                .isEqualTo(
+                        steps.contains("batch=")
+                                ? "fleet pay-staging is still pinned after an undo"
+                                : STILL_PINNED);
+        assertThat(status("pay-staging")).doesNotContain("Git still has the change");
     }
 
     @Test
     void statusDoesNotSayThatGitHasAnUndoneChangeAfterALaterCommitOfTheSamePush() {
         run("commit pay-staging.batch=v1; push pay-staging.retry=v2; wait 6; undo v1; wait 3");
 
-        assertStagingSaysOnlyThatItIsPinned();
-    }
-
-    private void assertStagingSaysOnlyThatItIsPinned() {
-        assertThat(text(next("pay-staging"), "problem.title"))
-                .isEqualTo(
-                        "\"pay-staging.batch=v1\" is undone in fleet pay-staging, which is still pinned");
+        assertThat(text(next("pay-staging"), "problem.title")).isEqualTo(STILL_PINNED);
         assertThat(status("pay-staging")).doesNotContain("Git still has the change");
     }
 

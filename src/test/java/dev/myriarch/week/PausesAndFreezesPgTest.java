@@ -137,7 +137,7 @@ final class PausesAndFreezesPgTest {
 
         assertThat(status())
                 .contains(
-                        "there is no fix yet, and \"web.filter=v1\" is bad: commit an edit that undoes \"web.filter=v1\" ("
+                        "there is no fix yet, and \"web.filter=v1\" is bad: revert \"web.filter=v1\" ("
                                 + bad);
     }
 
@@ -267,19 +267,9 @@ final class PausesAndFreezesPgTest {
                 PAUSE
                         + "; push web-production.retry=v2; undo v2; until web-production.queue=v0; wait 4; git-revert v2");
 
-        assertThat(
-                        world.leader()
-                                .myrctl(
-                                        List.of(
-                                                "fleet",
-                                                "unpin",
-                                                FLEET.toString(),
-                                                "--reason",
-                                                "test"))
-                                .transcript())
-                .contains("an operator to resume it");
-        run("wait 1; expect web-production.queue=v0");
+        run("wait 3; expect web-production.queue=v0");
         assertThat(text(newest(), "status")).isEqualTo("paused");
+        assertThat(status()).contains("Held: ").doesNotContain("pinned");
     }
 
     @Test
