@@ -340,9 +340,10 @@ final class PrintedCommitsPgTest {
                 .contains("revision %s cannot be promoted alone".formatted(own));
         String last = run("commit web-production.retry=v5");
         run("push pay-production.queue=v6");
-        assertThat(myrctl(promote))
+        assertThat(world.leader().myrctl(List.of(promote.split(" ", -1))).transcript())
                 .contains(
-                        "revision %s, which has".formatted(bad),
+                        "revision %s did not pass".formatted(bad),
+                        "it was held: the change failed in fleet web-staging",
                         "%s without waiting".formatted(last));
     }
 

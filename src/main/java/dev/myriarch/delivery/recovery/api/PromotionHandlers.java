@@ -114,18 +114,23 @@ public record PromotionHandlers(
         ActionPlan action = plan.action().orElseThrow();
         String message = message(found, action);
         List<String> warnings = new ArrayList<>(action.warnings());
-        if (choice.isHotfix()
-                ? choice.carried().getFirst().hasFailed()
-                : choice.stage().state() == Stage.State.HELD) {
-            warnings.addFirst(
-                    "it was held: "
-                            + bodies.labels()
-                                    .inTexts(found.name())
-                                    .apply(choice.stage().message(caller.fleets())));
-        }
+        heldStage(choice)
+                .map(stage ->
+                        bodies.labels().inTexts(found.name()).apply(stage.message(caller.fleets())))
+                .ifPresent(why -> warnings.addFirst("it was held: " + why));
         return ApiResponse.json(
                 new FleetActionResultDto(message, Optional.empty(), Optional.empty(), warnings)
                         .toValue());
+    }
+
+    /** A commit after a failed one only waits, because its upstream rollout has not started. */
+    private static Optional<Stage> heldStage(PromotionChoice choice) {
+        return !choice.isHotfix() && choice.stage().state() == Stage.State.HELD
+                ? Optional.of(choice.stage())
+                : choice.carried().stream()
+                        .filter(PromotionChoice.Carried::hasFailed)
+                        .map(PromotionChoice.Carried::stage)
+                        .findFirst();
     }
 
     /**
