@@ -767,7 +767,7 @@ final class CommitActionsPgTest {
 
     @Test
     void withoutEvidenceTheNextStepPromotesAFailedCommitAndItsFixByTheFleet() {
-        run("push web.batch=v1-drops; wait 6; push web.queue=v2-cures; wait 6");
+        run("push web.batch=v1-drops; wait 6; push web.queue=v2-cures; resume web-staging; wait 6");
         run("die web-staging-1; die web-staging-2; wait 1");
 
         NextStep next = Views.read(world.leader()).next(FleetId.of("web-production"));
