@@ -71,10 +71,12 @@ final class ConversionCheck {
                 converted
                         .snapshot(Set.copyOf(tree.chain(last.blueprint())), Set.of(), true)
                         .blueprints();
-        if (!library.findings().isEmpty()) {
-            return Optional.of("as a reference, " + library.findings().getFirst().message());
-        }
         Blueprint expanded = library.find(last.blueprint()).orElseThrow();
+        if (!library.findings().isEmpty()) {
+            String error = library.findings().getFirst().message();
+            return overridingFragment(last, expanded)
+                    .or(() -> Optional.of("as a reference, " + error));
+        }
         return last.differingFragment(expanded)
                 .map(name -> FragmentGroup.unrecognized("fragment " + name))
                 .or(() -> overridingFragment(last, expanded))
